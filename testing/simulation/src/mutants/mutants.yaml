@@ -9,7 +9,7 @@ controller/handover/Handovers:
     was: "if (!unclean.isEmpty()) {"
     becomes: "if (!unclean.isEmpty() && context.cluster().fence() == Fencing.STOP) {"
   - name: does not wait until the old owner has stopped
-    was: "if (!Holders.otherHoldersInState(context, assignment, Clearance.STOPPING).isEmpty()) {"
+    was: "if (!Holders.otherHoldersInState(context, assignment, StopStatus.STOPPING).isEmpty()) {"
     becomes: "if (false) {"
   - name: orders the start while another node holds the group
     was: "if (!moving.ordersStart() && !assignment.otherHolders().isEmpty()) {"

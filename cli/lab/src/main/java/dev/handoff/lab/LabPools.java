@@ -106,7 +106,7 @@ public final class LabPools {
     bootAndAwaitReady(launchMember(pool));
     waitUntil(() ->
         lab.record()
-            .filter(record -> record.isIdleJoiningOrLeaving(node) && !record.isHandingOver())
+            .filter(record -> record.isIdleWhileJoiningOrLeaving(node) && !record.isHandingOver())
             .isPresent());
     lab.machine(node).orElseThrow().powerOff();
     recordTermination(node);

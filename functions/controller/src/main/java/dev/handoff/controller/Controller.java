@@ -84,8 +84,9 @@ public final class Controller {
     Deletion deletion = record.deletion();
     boolean isHeld = liveness.allUnreachable() || (record.hold() != null && liveness.noneAlive());
     if (record.isMaintenanceEnding() && (deletion != null || isHeld)) {
-      // End maintenance immediately, without waiting for the nodes' reports, because no manual move
-      // can be adopted while the cluster is on hold or being deleted.
+      // End maintenance immediately if the cluster is on hold or being deleted. Normally, the
+      // controller first waits to learn where an operator has moved the groups. In these two cases
+      // it cannot accept a new owner, so waiting is pointless.
       record = record.withMaintenance(false, null);
     }
     if (deletion != null) {
@@ -237,9 +238,9 @@ public final class Controller {
    * alive or has no heartbeat.
    */
   private static @Nullable BeatId heartbeatToDistrust(@Nullable LivenessVerdict verdict) {
-    // If the read failed just as the hold ends, return a placeholder, so that the next heartbeat
-    // read is distrusted. That heartbeat may be new to the record although its node died long ago,
-    // and the grace period would then make the node look alive.
+    // The heartbeat could not be read, so return a placeholder for its id. The next heartbeat that
+    // is read is then distrusted if its timestamp is old. Otherwise, a node that died long ago
+    // would look alive during the grace period.
     if (verdict instanceof LivenessVerdict.Unreadable) {
       return NodeRecord.UNREAD;
     }

@@ -105,8 +105,8 @@ public final class Host {
   }
 
   /**
-   * Records which systemd units the plan names, so that the beacon does not stop those units when
-   * it stops a timer, socket or path unit that triggers them.
+   * Records which systemd units the plan names. Stopping a timer, socket or path unit normally also
+   * stops the units that it triggers. The units in the plan are exempt from that rule.
    */
   public void configure(Plan plan) {
     systemd.setSpecUnits(ClusterUnits.allUnitNames(plan));

@@ -224,17 +224,17 @@ public final class KillTimer {
       if (targets.isEmpty()) {
         stopTimer();
       } else if (needsNewTimer) {
-        // Start the new timer before stopping the old timer, so that the lease is never without a
-        // timer. For the same reason, the new timer's number, which makes older timers exit, is
-        // written to the file only at the next save.
+        // Start the new timer before stopping the old timer, so that a timer always guards the
+        // lease. The lease file gets the new timer's number only at the next save, because that
+        // number makes older timers exit.
         Timer started = startTimer();
         stopTimer();
         timer = started;
       }
       lastSaveFailed = false;
     } catch (IOException e) {
-      // Stop the timer and delete the outdated lease file. Otherwise the timer would kill, at the
-      // old expiry time, services that should keep running on this node.
+      // Stop the timer and delete the lease file, because the file may be outdated. Otherwise the
+      // timer would kill healthy services at the old expiry time.
       stopTimerAndDeleteLease();
       if (!lastSaveFailed) {
         log.error(
@@ -261,8 +261,8 @@ public final class KillTimer {
   }
 
   private void writeLeaseFile(SavedLease lease, List<String> targets) throws IOException {
-    // Round the expiry time up, so that a running beacon notices the expired lease before it sees
-    // the timer kill a process.
+    // Round the expiry time up, so that the timer fires slightly late. A running beacon then knows
+    // that the lease has expired before the timer kills any process.
     long expiryCentiseconds = toUptime.applyAsLong(lease.endNanos()) / NANOS_PER_CENTISECOND + 2;
     String timerLine =
         (timer == null ? 0 : timer.number)

@@ -76,8 +76,8 @@ final class PeerChannel {
   boolean send(LinkMessage message) {
     buffer.clear().put(codecs.outgoing().encode(message)).flip();
     boolean refused = false;
-    // Try twice, because a write that reports the ICMP error of an earlier datagram does not send
-    // the new datagram.
+    // Try twice. If an earlier datagram caused an ICMP error, the first write only reports that
+    // error and sends nothing.
     for (int attempt = 0; attempt < 2; attempt++) {
       try {
         socket.write(buffer);
@@ -127,8 +127,8 @@ final class PeerChannel {
   }
 
   /**
-   * Returns whether the last accepted message should wake the loop: it is the peer's first message,
-   * announces an urgent heartbeat, or changes the peer's mode.
+   * Returns whether the last accepted message should wake the loop. It should if it is the peer's
+   * first message, asks this node to poll for orders, or changes the peer's mode.
    */
   boolean isLastMessageUrgent() {
     return lastMessageIsUrgent;

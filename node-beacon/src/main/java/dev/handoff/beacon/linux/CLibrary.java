@@ -49,8 +49,8 @@ final class CLibrary {
   }
 
   /**
-   * Holds the handle for bind(2). It is loaded lazily, because few beacons need it, for example to
-   * subscribe to kernel events.
+   * Holds the handle for bind(2). It is loaded lazily, because a beacon needs it only to subscribe
+   * to kernel events or to send raw TCP segments.
    */
   private static final class LazyBind {
     static final MethodHandle BIND =

@@ -90,7 +90,7 @@ public final class KernelEvents {
    * briefly, so that the tool that made the change can finish, and discards the notifications from
    * that pause. Ignores addresses that are added or renewed.
    *
-   * @throws IOException if the netlink socket fails
+   * @throws IOException if the C library cannot be called
    * @throws InterruptedException if the thread is interrupted during a pause
    */
   public void awaitChange() throws IOException, InterruptedException {

@@ -149,7 +149,7 @@ public final class TcpSockets implements AutoCloseable {
 
   /**
    * Throws if the errno reports a failure. Tolerates ENOENT and ESTALE, which only mean that the
-   * socket has been closed in the meantime.
+   * socket does not exist, for example because it has just been closed.
    */
   private static void requireSuccessOrSocketGone(int errno) throws IOException {
     if (errno != 0 && errno != ENOENT && errno != ESTALE) {

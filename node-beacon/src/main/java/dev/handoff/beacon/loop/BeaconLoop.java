@@ -136,9 +136,9 @@ public final class BeaconLoop {
     // expiry, a late heartbeat reply in the queue could otherwise renew the lease, although another
     // node may already run the groups.
     selfFencing.killServicesIfLeaseExpired(nowNanos, out);
-    // Skip the full update of the services if only ticks and datagrams arrived and no work is due,
-    // because most of those events change nothing. Never skip it while self-fencing is postponed,
-    // because a peer's datagram must then renew the lease immediately.
+    // Skip the full update if only ticks and datagrams arrived and no work is due, because those
+    // events rarely change anything. Do not skip it if the self-fencing deadline was postponed. The
+    // lease may then be about to expire, so a datagram must renew it immediately.
     boolean canSkipUpdate =
         !paused && !selfFencing.lease().isPostponed() && nowNanos < workDueNanos;
     for (Event event : events) {
@@ -178,9 +178,9 @@ public final class BeaconLoop {
    */
   private void renewLeaseFromPeerPromises() {
     long sentAtNanos = link.promisedByAllPeersNanos(scheduler.lastReportedContent().link());
-    // Do not renew the lease over the peer link after self-fencing, because only orders from the
-    // store can confirm the node's groups. Otherwise a self-fenced node that reaches only its peers
-    // would look like an owner that still serves in failsafe mode.
+    // Do not let the peers renew the lease of a node that has fenced itself. Its groups stay
+    // stopped until orders from the store confirm them. With a renewed lease, the node would look
+    // like an owner that is still serving clients.
     if (sentAtNanos != 0 && !selfFencing.isRecovering()) {
       selfFencing.lease().renew(sentAtNanos);
       addressLeases.onBeatAcknowledged(sentAtNanos);
@@ -296,8 +296,8 @@ public final class BeaconLoop {
       stopManagingServices(sentAtNanos, nowNanos);
       return;
     }
-    // Take the link's peers only from orders for the current boot. The peers in orders for an
-    // earlier boot have made no lease promises to this boot.
+    // Ignore the peer list in orders from before this node's last reboot. Those peers have not
+    // promised to respect the lease of the rebooted node.
     if (receivedOrders.boot().equals(self.boot())) {
       link.updatePeers(receivedOrders, peers, nowNanos, out);
     }
@@ -397,9 +397,10 @@ public final class BeaconLoop {
     if (!status.usesLink() || shutdown.isUnderWay() || selfFencing.isRecovering()) {
       return LinkMessage.Mode.NORMAL;
     }
-    // Announce failsafe mode only after heartbeats have failed for a whole interval, and only while
-    // the groups and probes are as last reported. In failsafe mode the controller trusts the last
-    // stored heartbeat, so it would never move a group that has failed here since.
+    // Failsafe mode lets this node keep its groups while it cannot reach the store. Enter that mode
+    // only after heartbeats have failed for a whole interval. Stay out of it if a group or probe
+    // has changed since the last stored heartbeat. Otherwise the controller would trust that
+    // outdated heartbeat, and never move a failed group.
     if (scheduler.isFailing()) {
       return !scheduler.hasFailedForAnInterval(nowNanos)
               || status.urgentContent().hasPlacementChangeSince(scheduler.lastReportedContent())

@@ -26,8 +26,8 @@ final class ShutdownSequence {
   static final int LAST_BEAT_ATTEMPTS = 3;
 
   /**
-   * The longest time that a node waits for its addresses to move to another node, counted from when
-   * its exclusive programs have stopped.
+   * The longest time that a node waits for its addresses to move to another node. The wait starts
+   * once the programs that run only on the owner have stopped.
    */
   static final Duration HANDOVER_TIMEOUT = Duration.ofSeconds(15);
 

@@ -102,8 +102,8 @@ public enum KnownServer {
    *
    * @param usualPort the server's default port, or an empty string if it has none or the check
    *     needs no port
-   * @param stopTimeout the value of {@code stop-timeout}, or an empty string to keep Handoff's
-   *     default for a server that an early kill could damage
+   * @param stopTimeout the value of {@code stop-timeout}. It is empty for a server that an early
+   *     kill could damage, so that Handoff's default applies
    */
   KnownServer(List<String> units, String usualPort, String stopTimeout, String monitorYaml) {
     this.units = units;

@@ -66,9 +66,8 @@ public final class Placeholders {
         return new SpecProblem(file.toString(), i + 1, found.start() + 1, description, remedy);
       }
     }
-    return new SpecProblem(
-        // Point to the start of the file if the word is not found, which happens if the word came
-        // from a variable or the spec from a pipe.
-        file.toString(), 1, 1, description, remedy);
+    // Point to the start of the file if the word is not found, which happens if the word came
+    // from a variable or the spec from a pipe.
+    return new SpecProblem(file.toString(), 1, 1, description, remedy);
   }
 }

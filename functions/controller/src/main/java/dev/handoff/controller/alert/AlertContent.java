@@ -14,9 +14,9 @@ import org.jspecify.annotations.Nullable;
  * @param node the affected node, or null if the alert is not about one node
  * @param subjects alternative wordings of the event for the subject line, from the most detailed to
  *     the shortest
- * @param addresses the addresses to put directly before a wording that already states the effect on
- *     clients, such as "moved a -> b". An empty list selects the group's addresses. If this is
- *     null, the subject line gives the group's current state before the wording
+ * @param addresses the addresses that start the subject line, as in "ADDRESS moved a -> b". An
+ *     empty list selects the group's addresses. If this is null, the subject line starts with the
+ *     group's addresses and their current state, as in "ADDRESS is DOWN"
  * @param summary an explanation of the event for the person on call
  * @param why the lines that describe the cause, or an empty list if the summary gives the cause
  * @param timeline the events with their times, one per line, or an empty list if the alert has no

@@ -129,8 +129,8 @@ public final class Alerts {
   private static List<String> describeKillsDuringIncident(
       JournalEntry entry, ClusterRecord record, AlertContent content) {
     Incident incident = entry.incident();
-    // Omit the killed services from the alert for the start of a failover, because the alert for
-    // the end of the failover lists them.
+    // Do not list the killed services when a failover starts. The alert at the end of the failover
+    // lists them.
     if (incident == null || entry.details() instanceof ClusterEvent.HandoverBegun) {
       return List.of();
     }
@@ -340,8 +340,8 @@ public final class Alerts {
       case ClusterEvent.MemberChanged event -> PoolAlerts.forMemberChanged(entry, event);
       case ClusterEvent.NodeUnreachable event -> ClusterAlerts.forNodeUnreachable(entry, event);
       case ClusterEvent.NodeReturned event -> ClusterAlerts.forNodeReturned(entry, event);
-      // Send no alert for this hold, because the all-unreachable warning already reports it. The
-      // warning's alert stays open even if the hold ends briefly and returns.
+      // Send no alert here, because the all-unreachable warning already reports that all nodes are
+      // unreachable. Unlike the hold, that warning's alert stays open through a brief recovery.
       case ClusterEvent.Held(_, Hold.AllUnreachable _),
           ClusterEvent.HoldEnded(_, Hold.AllUnreachable _) ->
           null;

@@ -146,8 +146,8 @@ record Clients(State state, List<String> addresses, String sentence) {
     if (isUnreachable(record, status.node())) {
       return State.PROBABLY_DOWN;
     }
-    // Report an unknown status as down if a required resource is ordered to stay stopped. Even if
-    // the service is still stopping, no node will start it again.
+    // Report the group as down if a resource that it needs must stay stopped. The resource may
+    // still be stopping, but no node will start it again.
     return RequiredResources.servesWithout(group, assignment.inactive())
         ? State.UNKNOWN
         : State.DOWN;

@@ -180,9 +180,9 @@ final class ClusterSummary {
           when status.isServed()
               && RequiredResources.areStoppedBySpec(group, assignment.inactive()) ->
           "; " + String.join(", ", assignment.inactive()) + " stopped";
-      // Report "starting" only if the start will end an outage. A group that Handoff adopted while
-      // it was running is already served, and a group that may run only its address will not be
-      // served.
+      // Show "starting" only if the start will end an outage. For example, the group may already be
+      // served, because Handoff found it running. Or the owner may be allowed to take only the
+      // address, without the services.
       case Phase.Starting _
           when !status.isServed()
               && RequiredResources.servesWithout(group, assignment.inactive()) ->
@@ -252,8 +252,8 @@ final class ClusterSummary {
     int threshold = group.options(resource).meta().migrationThreshold().value();
     String failCountText = FailCounts.describeFailures(failures.count(), threshold);
     ServiceStatus status = statusByGroup.get(group.name());
-    // If the node still serves the group, do not report that it "cannot run" the group. The last
-    // available node keeps a group regardless of its fail-count.
+    // Do not report that the node "cannot run" a group that it is serving. If no other node is
+    // available, a node can keep a group despite its fail-count.
     if (status != null && status.isServed() && node.equals(status.node())) {
       return resource + " is running, after " + describePastFailures(failures.count(), threshold);
     }
@@ -261,8 +261,8 @@ final class ClusterSummary {
         spec.group(group.name())
             .filter(g -> isBannedByFailures(g, requireResource(g, resource), node))
             .isPresent();
-    // Remove the fail-count text, such as "did not start", from the detail that the node reported.
-    // Otherwise the line could contain the same words twice.
+    // Avoid printing the same words twice. The node's error message may repeat failCountText, for
+    // example "did not start".
     String detail =
         failures.detail() == null
             ? ""

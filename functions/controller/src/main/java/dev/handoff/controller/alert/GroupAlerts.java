@@ -79,8 +79,9 @@ final class GroupAlerts {
   static String describeResult(JournalEntry entry, ClusterEvent.OwnerChanged changed) {
     String moveText = describeMove(changed);
     if (changed.cause() instanceof Cause.Adopted) {
-      return moveText; // Omit the duration, because Handoff does not know how long a manual move
-      // took.
+      // Omit the duration. Someone moved the group outside Handoff, so Handoff does not know how
+      // long the move took.
+      return moveText;
     }
     String within =
         changed.cause() instanceof Cause.Drift

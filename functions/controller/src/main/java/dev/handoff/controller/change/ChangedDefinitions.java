@@ -153,7 +153,8 @@ public final class ChangedDefinitions {
   /**
    * Returns the record without the pending changes that have taken effect on the reachable nodes. A
    * changed service is pending until these nodes have confirmed or refused the new plan, and its
-   * failures are then cleared. A new probe is pending until they have run it.
+   * failures are then cleared. A new probe is pending until they have run it. While a node refuses
+   * the plan, new probes stay pending, except for the checks that find a primary.
    */
   public static ClusterRecord completePendingChanges(
       ClusterRecord record, ClusterLiveness liveness) {
@@ -172,14 +173,13 @@ public final class ChangedDefinitions {
         allMeasured = false;
       }
     }
-    // Clear the failures of changed services only after the nodes have read the new plan. A node
-    // reads its orders before its plan, so if the orders cleared the failures earlier, the node
-    // would restart the previous definition. A failure of that start would then be blamed on the
-    // new definition.
+    // Clear the failures of changed services only after the nodes have read the new definitions.
+    // Otherwise a node would restart a service with its previous definition. If that start failed,
+    // the new definition would get the blame.
     ClusterRecord next = allConfirmedOrRefused ? clearFailuresOfChangedServices(record) : record;
-    // Keep a probe pending while any node refuses the plan. That node has no value for the probe,
-    // so a "not defined" rule would ban the node. The check for a database's primary need not wait,
-    // because the results of the other nodes show which of them is the primary.
+    // Location rules ignore a new probe while it is pending. Keep it pending if a node has rejected
+    // the new configuration, because a rule could ban that node for having no probe result. A probe
+    // that finds a database's primary is exempt: the other nodes' results are enough.
     List<String> pendingProbes = new ArrayList<>(next.pending().probes());
     for (Probe probe : record.spec().probes()) {
       if (allMeasured && (!anyRefused || probe instanceof Probe.Primary)) {

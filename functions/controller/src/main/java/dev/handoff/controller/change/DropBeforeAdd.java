@@ -31,9 +31,9 @@ public final class DropBeforeAdd {
   private DropBeforeAdd() {}
 
   /**
-   * Returns the worst case of the plans that a node may still follow after the next spec is
-   * applied. If that spec removes a service from a group that the node may be running, the result
-   * includes the risk that the service still runs.
+   * Returns the worst-case assumptions about a node that may still use an older plan (its part of
+   * the spec) after the next spec is applied. If that spec removes a service that the node may be
+   * running, the result assumes that the service still runs.
    */
   public static FormerPlans previousPlansAfterApply(
       ClusterRecord record, ClusterSpec next, String node) {
@@ -71,9 +71,12 @@ public final class DropBeforeAdd {
   }
 
   /**
-   * Returns the next record with each lost node that may still run a removed service listed as a
-   * holder (a node that may be running the group) of every group that has gained a service. The new
-   * service then starts only when a failover from that node would be safe.
+   * Returns the next record, changed so that added services wait for the lost nodes that may still
+   * run a removed service.
+   *
+   * <p>Each of these nodes becomes a holder of every group that has gained a service. A holder is a
+   * node that may be running the group. The new service then starts only when a failover from that
+   * node would be safe.
    */
   static ClusterRecord withLostHolders(ClusterRecord before, ClusterRecord next) {
     ClusterRecord result = next;

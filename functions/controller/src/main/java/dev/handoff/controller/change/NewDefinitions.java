@@ -34,8 +34,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class NewDefinitions {
   /**
-   * The maximum number of digests that the record keeps of definitions that had worked before a
-   * spec removed them.
+   * The maximum number of digests that the record keeps for removed services and monitors. Each
+   * digest records that a removed definition had worked.
    */
   private static final int MAX_REMEMBERED_DIGESTS = 32;
 
@@ -69,10 +69,10 @@ public final class NewDefinitions {
                 && !provenDigests.contains(programDigest(service));
         boolean groupReplacesService =
             spec.groupsOf(name).stream().map(GroupSpec::name).anyMatch(replacingGroups::contains);
-        // Do not mark a service as unproven if it replaces another service. Failures of unproven
-        // services are ignored to protect a working group, but the replaced service is already
-        // gone. For example, if a replacement volume failed to mount, ignoring the failure would
-        // start the database without a volume and page nobody.
+        // A new service is normally marked as unproven, so that its failures cannot disrupt a
+        // working group. Skip this if the spec also removes or replaces one of the group's
+        // services. For example, if a replacement volume failed to mount, the database would
+        // otherwise start without a volume, and nobody would be paged.
         if (isNew
             && groupReplacesService
             && (previous.isEmpty()
@@ -84,8 +84,8 @@ public final class NewDefinitions {
         Unproven unproven =
             new Unproven(name, unprovenMonitorIndexes(service, provenDigests), added);
         if (added || !unproven.monitors().isEmpty()) {
-          // Keep the existing entry if the service is unchanged, so that an alert names the apply
-          // that introduced the definition, and not a later apply.
+          // Keep the existing entry if the service is unchanged. The entry records who introduced
+          // the definition and when, and a later 'handoff apply' must not overwrite that.
           Optional<Entry> existingEntry =
               previouslyUnproven.findEntry(name).filter(_ -> previous.equals(Optional.of(service)));
           entries.putIfAbsent(
@@ -93,8 +93,8 @@ public final class NewDefinitions {
         }
       }
     }
-    // Store digests only for the definitions that are no longer in the spec. A definition in the
-    // spec needs no digest, because having no unproven entry already shows that it has worked.
+    // Drop the digests of the definitions that are still in the spec, because they are redundant.
+    // These definitions are known to have worked unless they are listed as unproven.
     for (Service service : allServices(spec).toList()) {
       provenDigests.remove(programDigest(service));
       IntStream.range(0, service.monitors().size())

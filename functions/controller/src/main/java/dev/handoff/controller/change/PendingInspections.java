@@ -30,8 +30,8 @@ public final class PendingInspections {
   private PendingInspections() {}
 
   /**
-   * Returns the group's assignment with the services that the new spec adds marked as awaiting
-   * inspection.
+   * Returns the group's assignment after a new spec is applied. The added services are marked so
+   * that they do not start until the other nodes have reported them as stopped.
    *
    * @param before the record with the previous spec
    * @param group the group as the new spec defines it
@@ -45,17 +45,17 @@ public final class PendingInspections {
             .map(g -> controlledServiceNames(g, _ -> true))
             .orElse(List.of());
     if (assignment.isNew()) {
-      // Leave a new group unchanged, because FirstStart already waits until the nodes have
-      // inspected its services.
+      // Leave a new group unchanged, because FirstStart already waits for the nodes to report which
+      // of its services are running.
       return assignment;
     }
     Predicate<String> isAdded =
         service -> before.spec().group(group.name()).flatMap(g -> g.resource(service)).isEmpty();
     Map<String, Holder> holders = new TreeMap<>(assignment.holders());
     if (!previouslyControlled.containsAll(controlledServiceNames(group, isAdded.negate()))) {
-      // The spec takes control of an existing service, for example one that was unmanaged. That
-      // service may be running anywhere, so record every online node as a holder (a node that may
-      // be running the group).
+      // Assume that every online node may be running the group, because the spec puts an existing
+      // service under Handoff's control. For example, a service that was unmanaged until now could
+      // be running on any node.
       before
           .nodes()
           .forEach((name, node) -> {
@@ -71,8 +71,8 @@ public final class PendingInspections {
   }
 
   /**
-   * Returns the group's assignment in which a service no longer awaits inspection once it is known
-   * not to run on any node other than the owner.
+   * Returns the group's assignment with each newly added service allowed to start, if the service
+   * is known not to run on any node other than the owner.
    */
   public static Assignment completeInspections(
       ClusterRecord record, GroupSpec group, ClusterLiveness liveness) {
@@ -93,7 +93,7 @@ public final class PendingInspections {
   }
 
   /**
-   * Returns whether a reachable backup has yet to report a service that awaits inspection. The
+   * Returns whether a reachable backup has yet to report the state of a newly added service. The
    * heartbeat with that report is not urgent, so the caller must schedule another evaluation to
    * read it.
    */

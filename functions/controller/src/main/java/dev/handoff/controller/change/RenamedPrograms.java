@@ -44,10 +44,9 @@ public final class RenamedPrograms {
               "%s would start the program of %s before that has stopped; give both services names that the current spec does not use"
                   .formatted(to, from));
         }
-        // Refuse to rename a supervised process during maintenance, because the old process would
-        // not be stopped. A beacon identifies a process only by its service name, so it would lose
-        // track of the process. A systemd unit is safe, because the beacon finds it again under the
-        // new service name.
+        // Refuse to rename a supervised process during maintenance. The old process would keep
+        // running unmonitored, because the beacon finds a process only by its service name. A
+        // systemd unit does not have this problem, because the unit's name stays the same.
         if (renamed && record.maintenance() && program instanceof ServiceType.Supervised) {
           return Optional.of(
               "the process of %s would keep running unwatched beside %s; run 'handoff maintenance off' before you rename it"

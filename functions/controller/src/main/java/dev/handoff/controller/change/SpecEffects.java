@@ -35,8 +35,8 @@ public final class SpecEffects {
   private final List<String> lines = new ArrayList<>();
 
   /**
-   * Maps each group that must restart because of an {@code order} constraint to the group whose
-   * move or restart causes that.
+   * The groups that must restart because of an {@code order} constraint. Each is mapped to the
+   * group whose move or restart forces it to restart.
    */
   private final Map<String, String> restartCauseByGroup = new HashMap<>();
 
@@ -189,9 +189,8 @@ public final class SpecEffects {
               ? findServiceRunningEverywhere(next, service.name()).orElse(null)
               : null;
       if (inOtherGroup != null) {
-        // Report no stop, because another group still runs the service everywhere, and nodes
-        // identify a service by name regardless of its group. Only a changed definition can restart
-        // the service.
+        // Do not report a stop, because another group still runs this service on all nodes. Report
+        // a restart if that group's definition of the service requires one.
         if (service.kind().effectOfChangeTo(inOtherGroup.kind()) == ServiceType.Change.RESTART) {
           addInterruptingEffect(service.name() + " RESTARTS on all nodes");
         }
@@ -308,9 +307,11 @@ public final class SpecEffects {
   }
 
   /**
-   * Returns whether the group changes, had an unmanaged service in the previous spec, and all nodes
-   * that report the given service report it as stopped. An unmanaged service and the services after
-   * it may be stopped even though the group has an owner, and only the heartbeats show that.
+   * Returns whether a service is stopped in a changed group that had an unmanaged service in the
+   * previous spec. The service is considered stopped unless a reachable node reports another state.
+   *
+   * <p>An unmanaged service and the services after it may be stopped even though the group has an
+   * owner. Only the heartbeats show this.
    */
   private boolean isStoppedInPartlyManagedGroup(GroupSpec group, String service) {
     GroupSpec old = before.spec().group(group.name()).orElse(group);

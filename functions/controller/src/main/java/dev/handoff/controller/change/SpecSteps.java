@@ -127,9 +127,9 @@ public final class SpecSteps {
     kept.keySet().removeIf(name -> next.node(name).isEmpty());
     kept.replaceAll((name, node) -> {
       FormerPlans plans = DropBeforeAdd.previousPlansAfterApply(record, next, name);
-      // If the node's instance changes, mark its plan as unknown, because the new machine may still
-      // have orders from a previous cluster record. Otherwise the controller would conclude from
-      // those orders that its own record was restored from a backup.
+      // If the node now has a different machine, mark the node's plan as unknown. The machine may
+      // still have orders from an earlier cluster record. The controller must not mistake those
+      // orders for a sign that its own record was restored from a backup.
       boolean sameMachine =
           record
               .spec()

@@ -45,13 +45,12 @@ record Adoption(
             .filter(LivenessVerdict::canTakeGroups)
             .map(verdict -> verdict.heartbeatIfReachable().orElseThrow())
             .filter(this::runsPartOfGroup)
-            // Do not adopt a node that runs only some of the services while a lost node may run the
-            // others. Only an ordinary handover fences the lost node, so after an adoption the
-            // missing services would never start.
+            // If a lost node may still run part of the group, accept only a node that already runs
+            // all of the services. A missing service could start only after the lost node is
+            // fenced, and adopting a running group does not fence any node.
             .filter(beat -> servicesNotRunning(beat).isEmpty() || !hasLostHolder())
-            // Require the 'runs: everywhere' services to work only if placement has found an
-            // eligible node. If a health check fails on all nodes, adopt the group rather than stop
-            // it, just as an existing owner would keep its group.
+            // Skip a node on which a 'runs: everywhere' service is down, unless no node is eligible
+            // at all. A health check that fails on every node is no reason to stop a running group.
             .filter(beat -> choice.node() == null || hasNoEverywhereServiceDown(beat))
             .toList();
     List<String> reasonsToWait = reasonsToWait(candidates);

@@ -106,9 +106,8 @@ public final class FailedSwitchovers {
     if (missing.isEmpty() || (moving.refusal() == null && snapshot.now().isBefore(due))) {
       return false;
     }
-    // If the cloud accepted the calls, report a failure only once they have had their full time and
-    // a read shows an address elsewhere. An accepted call has probably moved the address, even if
-    // no read confirms that.
+    // A call that the cloud accepted has probably moved the address. Treat such a move as failed
+    // only if its time is up and a lookup shows an address in the wrong place.
     return !moving.accepted()
         || (!snapshot.now().isBefore(moving.retryAt())
             && !missing.stream().allMatch(Place.Unreadable.class::isInstance));

@@ -136,9 +136,9 @@ public final class Fallbacks {
     Fallback fallback = assignment.fallback();
     Optional<String> reason = findFallbackReason(choice);
     if (fallback == null) {
-      // Do not fall back before the group's first start, because that would take the routes from a
-      // target that may be serving them. Also wait while a node's liveness is uncertain, because
-      // that node may be healthy.
+      // Do not switch the routes to the NAT gateways before the group's first start, because their
+      // current target may be working. Do not switch them while a node's liveness is uncertain
+      // either, because that node may be healthy.
       return reason.isEmpty() || assignment.epoch() == 0 || isAnyNodeLivenessUncertain()
           ? new Step.NoChange(assignment)
           : startFallback(
@@ -155,8 +155,8 @@ public final class Fallbacks {
     // time.
     Instant since =
         Collections.min(List.of(now, Objects.requireNonNullElse(fallback.healthySince(), now)));
-    // If the routes have not reached the gateways, return them to the owner without the failback
-    // delay, because the gateways are not serving the clients in the meantime.
+    // Apply the failback delay only if the routes already point to the NAT gateways. Otherwise the
+    // gateways carry no traffic, so return the routes to the owner immediately.
     return fallback.state() != State.ARRIVED || mayReturnRoutesToOwner(since)
         ? returnRoutesToOwner(fallback)
         : pointRoutesToGateways(fallback.withHealthySince(since));
@@ -225,8 +225,9 @@ public final class Fallbacks {
   }
 
   private boolean mayReturnRoutesToOwner(Instant healthySince) {
-    // After a cluster-wide hold, wait for a whole heartbeat timeout, because even a dead owner is
-    // treated as alive during that grace period.
+    // After all nodes were unreachable, every node counts as alive for a grace period of one
+    // heartbeat timeout. Do not return the routes during that period, because the owner may be
+    // dead.
     Instant grace = record.graceSince();
     Duration timeout = record.beatTimingOf(Objects.requireNonNull(assignment.owner())).timeout();
     return !now.isBefore(healthySince.plus(record.spec().limits().failbackDelay()))

@@ -66,17 +66,18 @@ final class FirstStart {
         && (!group.managed() || (choice.node() == null && assignment.holders().isEmpty()))) {
       return Optional.empty();
     }
-    // Keep the pending request for the operator's consent while the group is unmanaged. For
-    // example, if the group is unmanaged to patch its primary, stopping a running copy must still
-    // need consent afterwards.
+    // Remember that a service runs on several nodes, even while the group is unmanaged, for example
+    // for patching. When the group is managed again, Handoff must still ask the operator before it
+    // stops one of these copies.
     if (!group.managed()) {
       return Optional.of(new Step.NoChange(assignment));
     }
     Optional<Step> adoption =
         new Adoption(record, group, liveness, snapshot.places()).findNextStep(choice, now);
     if (adoption.isPresent() && adoption.get().next().isNew()) {
-      // Keep any pending request for consent unchanged while the adoption waits, because it is not
-      // known yet which node's copy would keep running.
+      // The first owner is not known yet, so check again later. Keep the recorded list of duplicate
+      // services unchanged, because the choice of the owner determines which copies would be
+      // stopped.
       return Optional.of(
           new Step.RequeueAfter(adoption.get().next().withCopies(pendingCopies), beat.interval()));
     }
@@ -132,9 +133,10 @@ final class FirstStart {
           Beat beat = verdict.heartbeatIfReachable().orElse(null);
           boolean outdated = beat != null && mayFollowPreviousRecord(record, group, beat);
           List<Service> awaited = new ArrayList<>(group.controlledServices());
-          // Also wait for the reports on 'runs: everywhere' services, because a node that cannot
-          // inspect a service starts nothing that is listed after it. If the group started now, its
-          // start would time out and take the address from a node that may be serving.
+          // Also wait until the node has reported the state of its 'runs: everywhere' services.
+          // While the state of one service is unknown, the node starts no later service of the
+          // group. Starting the group now could take the address from a working node, and then time
+          // out.
           if (beat != null && !Eligibility.isForbiddenBySpec(record, group, node)) {
             awaited.addAll(group.servicesStartedEverywhere());
           }

@@ -64,9 +64,9 @@ public final class GroupSteps {
             Sequencing.applyOrderConstraints(
                 group.name(), choices, snapshot.record(), record.withGroups(groups), liveness);
       }
-      // Skip the wait for the dry run if an order constraint forces this group to restart anyway.
-      // For example, a database fails over while its web server is due for a switchover. If the web
-      // server waited, the database would stop first, which violates the stop order.
+      // A switchover normally waits for its dry run. Skip that wait if an order constraint forces
+      // the group to restart anyway. For example, when a database fails over, its web server must
+      // stop first, and so cannot wait.
       Step step = choice.follows() == null ? switchovers.waitingSteps().get(group.name()) : null;
       if (step == null) {
         Step proposedStep =
@@ -137,9 +137,9 @@ public final class GroupSteps {
         return first.get();
       }
     }
-    // Keep the services that await inspection blocked while this group waits for a group that it is
-    // ordered after. For example, if an adopted group lacks a service, the start of that service
-    // must obey the order constraints too.
+    // A new service may start once the other nodes have confirmed that they do not run it. Postpone
+    // that check while this group waits for another group to start. Otherwise the new service would
+    // start too early and violate the order constraint.
     boolean mayUpdateInspections =
         !assignment.awaitingInspection().isEmpty() && choice.awaits() == null;
     HandoverContext context =
@@ -177,8 +177,8 @@ public final class GroupSteps {
             .isPresent()) {
       return new Step.WaitForNode(assignment);
     }
-    // If the node is already banned for a failed start, wait instead of reporting the failure
-    // again. Placement has kept the group on the node despite the ban.
+    // Do not report a failed start twice. If the node is already banned for a failed start but
+    // placement still keeps the group there, just wait.
     boolean isAlreadyBanned =
         next instanceof Step.GiveUp giveUp
             && RuntimeConstraints.has(
@@ -220,8 +220,8 @@ public final class GroupSteps {
                   && record.worstCasePlansOf(node).unknown()
                   && !PlanVersions.isCurrent(record, orders.planVersion()));
       if (mayUseOtherNames && !orders.isClusterDestroyed()) {
-        // Treat orders from a previous record or spec as a start order, because they may start this
-        // group's services under other names.
+        // Assume that the node is ordered to run this group. Its orders come from an older cluster
+        // record or spec, which may use other names for the same services.
         stored.put(node, Order.forWholeGroup(group.name(), 0, Role.ACTIVE, Map.of()));
         return;
       }

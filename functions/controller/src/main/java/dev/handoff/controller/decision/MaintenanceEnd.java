@@ -58,8 +58,8 @@ public record MaintenanceEnd(Snapshot snapshot, ClusterRecord record, ClusterLiv
   public Optional<Decision> awaitEvidence() {
     boolean awaitsNode = liveness.verdicts().stream().anyMatch(this::awaitsInspectionReport);
     if (awaitsNode && !isInspectionOrdered()) {
-      // Restart the timeout until the orders to inspect the services are stored, because the nodes
-      // cannot respond before then.
+      // Keep resetting the timeout until the nodes have been ordered to report their services,
+      // because they cannot respond before then.
       return Optional.of(decideToPollAgain(record.withMaintenanceEndingSince(snapshot.now())));
     }
     // Use the absolute value, because a controller with a wrong clock may have written a future
@@ -72,8 +72,9 @@ public record MaintenanceEnd(Snapshot snapshot, ClusterRecord record, ClusterLiv
         && waited.compareTo(record.spec().beat().timeToReport(INSPECTION_TIME)) < 0) {
       return Optional.of(decideToPollAgain(record));
     }
-    // Keep waiting for the cloud as long as no service needs a restart. This costs little, because
-    // no address could fail over anyway while the cloud does not answer.
+    // If the cloud has not shown where the addresses point, stay in maintenance for up to
+    // MAX_CLOUD_WAIT, unless a service needs a restart. Waiting costs little, because no address
+    // can fail over while the cloud does not answer.
     return awaitsCloud
             && waited.compareTo(MAX_CLOUD_WAIT) < 0
             && possibleManualMoves().noneMatch(ManualMove::needsRestart)
@@ -91,8 +92,8 @@ public record MaintenanceEnd(Snapshot snapshot, ClusterRecord record, ClusterLiv
         possibleManualMoves().filter(move -> move.findNewOwnerBeat().isPresent()).toList();
     ClusterRecord ended = record.withMaintenance(false, null);
     while (!found.isEmpty()) {
-      // Adopt all moves before running placement, because a colocated group may be allowed on its
-      // new node only if its partner is there too.
+      // Apply all manual moves together before placement validates them. A colocated group may be
+      // allowed on its new node only if its partner has moved there too.
       ClusterRecord adopted = ended;
       for (ManualMove move : found) {
         adopted = move.adoptNewOwner(adopted, snapshot.now());

@@ -162,8 +162,8 @@ record ManualMove(
    */
   private Stream<Beat> candidateOwnerBeats() {
     if (addressesExpectedAtOwner().findAny().isEmpty() && exclusivePrograms().findAny().isEmpty()) {
-      // Adopt no node, because without an address or an exclusive program the owner cannot be
-      // distinguished from a backup.
+      // Return no candidate, because a manual move cannot be detected. The group has no address and
+      // no program that runs only on the owner, so all nodes look alike.
       return Stream.empty();
     }
     return beatsWithFreshInspection()

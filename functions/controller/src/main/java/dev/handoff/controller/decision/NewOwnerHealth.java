@@ -89,9 +89,9 @@ record NewOwnerHealth(
               .orElse(Duration.ZERO);
       return createFailure(now.minus(shutdownDuration), node + " shut down");
     }
-    // Treat a refused address move as a failure only if another new owner has already failed in
-    // this switchover. If the cloud refuses the first target, FailedSwitchovers pins the group,
-    // which ends the probation.
+    // Report a refused address move only if this node replaces an earlier target that has failed.
+    // FailedSwitchovers handles a refusal for the first target, by keeping the group on its
+    // previous owner.
     if (assignment().phase() instanceof Phase.Moving moving
         && moving.refusal() != null
         && probation.failedOn() != null
@@ -199,9 +199,10 @@ record NewOwnerHealth(
         || !(liveness.verdictOf(node) instanceof LivenessVerdict.Alive alive)) {
       return false;
     }
-    // Also check when the heartbeat was sent. The record is not saved just for a newer heartbeat,
-    // so a dead node's last heartbeat can look new to every evaluation. In case the node's clock is
-    // behind, also accept a node that is still alive a heartbeat timeout after the probation.
+    // Require a heartbeat that was sent after the probation ended. The time at which the controller
+    // first saw a heartbeat is not always saved, so a dead node's last heartbeat can look new.
+    // Because the node's clock may be behind, also accept a node that is still alive one heartbeat
+    // timeout later.
     BeatSpec timing = record.beatTimingOf(node);
     return !alive.beat().sent().isBefore(probationEnd)
         || now.isAfter(probationEnd.plus(timing.timeout()).plus(timing.quietDelay()));

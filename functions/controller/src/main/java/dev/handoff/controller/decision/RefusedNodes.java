@@ -50,9 +50,9 @@ record RefusedNodes(Step step, ClusterRecord record) {
               record,
               constraint -> arrived && constraint.matches(Kind.ADDRESS_REFUSED, group, node)));
     }
-    // Do not record a refusal against the owner if only addresses are being moved to it, for
-    // example a mistyped new address or one that has drifted. The owner still serves on its other
-    // addresses, and nothing suggests that another node would do better.
+    // Do not blame the owner if the cloud refuses to add or restore one of its addresses, for
+    // example a mistyped new address. The owner still serves on its other addresses, and another
+    // node is unlikely to do better.
     if (moving.refusal() == null
         || moving.handover().cause().movesOnlyAddresses()
         || step instanceof Step.Move) {
@@ -68,9 +68,9 @@ record RefusedNodes(Step step, ClusterRecord record) {
         && !now.isBefore(moving.handover().begun().plus(TIME_PER_NODE))) {
       return new RefusedNodes(Step.Advance.to(step.next()), withRefusal);
     }
-    // Suppress the alert if this handover was itself caused by a refusal: the refused nodes are
-    // then being tried in turn, and each has had its alert. Otherwise alert again, because the
-    // recorded refusal may be from an earlier outage.
+    // If the cloud refuses every node, the controller tries the nodes in turn. Do not alert on
+    // these retries, because each node has already caused an alert. In any other handover, alert
+    // again, because the recorded refusal may be from an earlier outage.
     boolean alerted =
         step instanceof Step.Hold && moving.handover().cause() instanceof Cause.AddressRefused;
     return new RefusedNodes(alerted ? new Step.NoChange(step.next()) : step, record);
@@ -89,8 +89,8 @@ record RefusedNodes(Step step, ClusterRecord record) {
         .forEach(constraint ->
             refused.put(constraint.node(), Objects.requireNonNull(constraint.since())));
     Instant ownRefusedAt = Objects.requireNonNull(refused.remove(node));
-    // Ignore times in the future, which a wrong clock may have written, because renewing this
-    // node's refusal could not make it newer than those.
+    // Ignore refusals that a wrong clock has dated in the future. They would remain the newest even
+    // after this node's refusal is renewed, so their nodes would not get a turn.
     return refused.values().stream()
         .anyMatch(other -> !other.isBefore(ownRefusedAt) && other.isBefore(now));
   }

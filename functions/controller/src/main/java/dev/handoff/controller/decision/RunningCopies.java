@@ -48,9 +48,9 @@ final class RunningCopies {
     if (mayStopCopies(record, group)) {
       return Optional.empty();
     }
-    // Keep counting a node that was known to run a copy, even while it is unreachable. Otherwise,
-    // if the primary's node rebooted during the wait, the replica would get the group, and the
-    // primary would be stopped when it came back.
+    // Include an unreachable node if it was known to run the service. Otherwise, if a database's
+    // primary rebooted now, its replica would get the group, and Handoff would stop the primary
+    // when it came back.
     List<String> knownNodes = pendingCopies == null ? List.of() : pendingCopies.nodes();
     List<Beat> beats =
         liveness.verdicts().stream()
@@ -79,9 +79,10 @@ final class RunningCopies {
           ? Optional.of(new Copies(programs, nodes, List.of(), owner))
           : Optional.empty();
     }
-    // End the wait without consent only if the one remaining copy has all the addresses, so that
-    // clients stay with the copy that they already use. A stopped copy alone is not enough: for
-    // example, a package upgrade may have stopped the primary for only ten seconds.
+    // Start the group without asking the operator if only the chosen node still runs the services,
+    // and that node already has all the addresses. Checking the addresses ensures that clients stay
+    // on the same server. Otherwise, a brief restart of a database's primary could send them to the
+    // replica.
     if (owner != null && nodes.equals(List.of(owner)) && hasAllAddresses(group, owner, places)) {
       return Optional.empty();
     }

@@ -60,9 +60,9 @@ record SwitchoverDryRun(
       }
       choices.put(name, choice.withSwitchover(true));
       String to = choice.node();
-      // Renew the pin while no node can take over. For example, the dry run for a ban of node-a
-      // fails, and the operator then reboots node-b. If the pin expired while node-b is down, the
-      // ban would stop the only node that serves.
+      // Keep the group pinned to its owner while no other node can take over. For example, an
+      // operator bans the owner, the switchover fails its dry run, and the backup then reboots. If
+      // the pin expired now, the ban would stop the only working node.
       if (to == null && PinnedGroups.nodesByGroup(snapshot.record()).containsKey(name)) {
         ClusterRecord withPin = FailedSwitchovers.pinUntilNextDryRun(record, name, snapshot.now());
         if (!withPin.equals(record)) {
@@ -86,8 +86,8 @@ record SwitchoverDryRun(
           waitingSteps.put(name, Step.Advance.to(assignment));
         }
         record = withPin;
-        // Override placement to keep the group on its owner. The pin alone is not enough if the
-        // spec forbids that node.
+        // The dry run has failed, so override placement and keep the group on its owner. Pinning
+        // the group is not enough, because a ban in the spec outweighs the pin.
         choices.put(
             name,
             PlacementDecision.withoutOrdering(
@@ -135,15 +135,15 @@ record SwitchoverDryRun(
     }
     Cause cause = choice.cause();
     Phase.Handover handover = assignment.phase().handoverUnderWay();
-    // Treat a planned move as a switchover even while the group is returning from a failed move,
-    // for example if a script repeats its command. The new attempt may fail like the first, so it
-    // needs the same safeguards.
+    // The group is still returning from a failed move. Treat another planned move as a switchover,
+    // with a dry run, because it may fail in the same way. This happens, for example, if a script
+    // repeats its command.
     if (handover != null && handover.cause() instanceof Cause.MoveFailed) {
       return !cause.isFailure();
     }
-    // Also check the owner for three failure causes, because it may still be serving: a service may
-    // be up again after reaching its threshold, a group may lack an eligible node only because it
-    // depends on a group that stops, and a proxy keeps serving while its node shuts down.
+    // The owner may still be serving after these three kinds of failure, so check it in those cases
+    // too. A failed service may have recovered. A healthy group may have no eligible node because a
+    // group that it depends on is stopping. A proxy keeps serving while its node shuts down.
     boolean mayServe =
         !cause.isFailure()
             || cause instanceof Cause.ServiceFailed

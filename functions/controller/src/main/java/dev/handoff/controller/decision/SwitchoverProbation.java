@@ -80,8 +80,9 @@ public record SwitchoverProbation(
         || from.equals(to)) {
       return record;
     }
-    // Keep a running probation, for example if a second command sends the group to a third node, so
-    // that a rollback still returns to the original owner.
+    // If the previous switchover is still being verified, keep its probation instead of starting a
+    // new one. A rollback then returns to the original owner, even if a second command has sent the
+    // group to a third node.
     if (before.isOnProbation() && !before.mayRollBackTo(to)) {
       return record;
     }
@@ -95,8 +96,9 @@ public record SwitchoverProbation(
   private ClusterRecord updateProbation(Probation probation) {
     Assignment assignment = record.group(group.name());
     String from = probation.from();
-    // Check the node that the addresses are moving to, unless that is the previous owner. If a
-    // rollback moves the addresses first, the failed node is still the owner, so check the owner.
+    // Find the node that is on probation, which is normally the destination of the addresses.
+    // During a rollback, the addresses may already be returning to the previous owner, so use the
+    // current owner instead.
     String node =
         from.equals(assignment.destination()) ? assignment.owner() : assignment.destination();
     if (node == null
@@ -158,8 +160,8 @@ public record SwitchoverProbation(
       // Add no ban, because the recorded failure of the outside check already keeps the group away
       // until the check passes.
       case OUTSIDE_CHECK -> next;
-      // Ban a rebooted node only long enough to start the rollback. This matches a slower reboot,
-      // in which the node is banned while it is unreachable and its new boot clears the ban.
+      // Ban a rebooted node for only a second, which is enough to start the rollback. A reboot
+      // normally clears this kind of ban, and this node has already rebooted.
       case NEW_BOOT -> banNode(next, node, now.plusSeconds(1));
       case OTHER ->
           banNode(

@@ -214,9 +214,9 @@ public record Eligibility(ClusterRecord record, GroupSpec group, Beat beat) {
   public boolean isServiceUp(Service service) {
     return switch (reportedStateOf(service).orElse(State.STOPPED)) {
       case RUNNING -> true;
-      // Treat an unknown state as up, unless the node is failing a new monitor that has since
-      // passed on another node. That failure is real, although the node still reports "unknown"
-      // because it has not yet learned that the monitor is proven.
+      // Treat an unknown state as up, with one exception. A node also reports "unknown" if a new
+      // monitor has only ever failed there. If that monitor has passed on another node, the monitor
+      // works, so the service is really down.
       case UNKNOWN ->
           beat.neverPassedError(service.name()).isEmpty()
               || record.unproven().findEntry(service.name()).isPresent()

@@ -128,8 +128,9 @@ final class CloudCalls {
    */
   private List<Lookup> addressesToLocate(
       ClusterRecord record, Map<String, NodeReading> readings, boolean locateAll) {
-    // At the end of maintenance, locate the addresses only after a node has received the request to
-    // inspect its services. Otherwise a slow cloud would delay that request.
+    // When maintenance ends, the nodes are asked to report which services they run. Locate the
+    // addresses only after a node has received that request, so that a slow cloud cannot delay the
+    // request.
     boolean mayAdopt =
         readings.values().stream()
             .anyMatch(reading ->
@@ -143,9 +144,9 @@ final class CloudCalls {
         lookups.add(new Lookup(group.addresses(), true));
         continue;
       }
-      // Also check for drift if the outside check suggests that somebody has reassigned the
-      // address. Otherwise the owner would be blamed for the failing check, and the repair would
-      // wait for the next scheduled evaluation.
+      // Also locate the addresses if a node reports that the floating IP has stopped answering,
+      // because somebody may have reassigned the IP. Otherwise the healthy owner would be blamed,
+      // and the IP would not be restored until the next scheduled evaluation.
       boolean driftCheckIsDue =
           locateAll
               || (!hasLocatedOnce && OutsideCheckUpdate.suggestsDrift(record, group, readings));
@@ -276,9 +277,9 @@ final class CloudCalls {
     if (!routes.isEmpty()) {
       recordMoveResults(spec, ports.addresses().fallBack(spec, routes, isDecisionCurrent));
     }
-    // Move the addresses of all groups in one batch. If the groups moved one after another, another
-    // evaluation could commit the arrival of the first group, and that commit would cancel the
-    // calls for the remaining groups.
+    // Move the addresses of all groups in one batch. If we moved one group at a time, another
+    // evaluation could update the record when the first move completes. Our decision would then
+    // look outdated, and the remaining moves would be skipped.
     List<Move> moves = new ArrayList<>();
     for (String group : decision.groupsToMove()) {
       Assignment assignment = record.group(group);
@@ -358,9 +359,9 @@ final class CloudCalls {
       problems.add(node + " is not powered off, because the read of its heartbeat took too long");
       return false;
     }
-    // A new heartbeat cancels the power-off, unless it reports the same boot and group states as
-    // the heartbeat behind the decision. The exception is needed because a node that is fenced for
-    // a failed stop keeps sending heartbeats.
+    // Cancel the power-off if the node has sent a new heartbeat since the decision. The exception
+    // is a node that was reachable all along and still reports the same state. For example, a node
+    // that is fenced because it cannot stop a service keeps sending heartbeats.
     boolean decisionIsOutdated =
         freshReading instanceof NodeReading.Heard(Beat beat, _)
             && !record.node(node).hasSeen(beat)

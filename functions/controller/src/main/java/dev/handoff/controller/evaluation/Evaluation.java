@@ -79,8 +79,9 @@ public final class Evaluation {
           ? trigger == Trigger.BEAT
           : !(newestEntries.getLast().details() instanceof ClusterEvent.ClusterDestroyed);
     } catch (CloudUnavailableException _) {
-      // Do not report a missing record if the journal is unreadable. The next evaluation checks
-      // again, and the alarm fires only after several evaluations anyway.
+      // If the journal is unreadable, do not report the record as lost. The next evaluation checks
+      // again. This delay is harmless, because the cloud alarm for a lost record needs several
+      // reports anyway.
       return false;
     }
   }

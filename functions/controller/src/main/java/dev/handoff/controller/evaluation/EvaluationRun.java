@@ -52,9 +52,10 @@ public final class EvaluationRun {
   private static final Duration MAX_WAIT = Duration.ofSeconds(10);
 
   /**
-   * The total time that a heartbeat-triggered evaluation may pause during a handover. After that it
-   * ends, and the nodes' urgent heartbeats trigger the next evaluation. The limit is short because
-   * the event stream delivers no later heartbeats meanwhile, not even those of other clusters.
+   * The total time that a heartbeat-triggered evaluation may pause during a handover or at the end
+   * of maintenance. After that it ends, and the nodes' urgent heartbeats trigger the next
+   * evaluation. The limit is short because the event stream delivers no later heartbeats meanwhile,
+   * not even those of other clusters.
    */
   private static final Duration MAX_TOTAL_PAUSE = Duration.ofSeconds(2);
 
@@ -62,8 +63,8 @@ public final class EvaluationRun {
   private static final Duration MAX_SINGLE_PAUSE = Duration.ofSeconds(1);
 
   /**
-   * The shortest wait between rounds before which pending alerts are sent. A slow notification
-   * topic would prolong a shorter wait too much.
+   * The minimum length of a wait between rounds for pending alerts to be sent first. No alerts are
+   * sent before a shorter wait, because a slow notification topic would prolong that wait too much.
    */
   private static final Duration MIN_WAIT_TO_SEND_ALERTS = Duration.ofSeconds(2);
 
@@ -153,8 +154,9 @@ public final class EvaluationRun {
     Map<String, NodeReading> readings = readBeats(record);
     long lookupStartNanos = ports.time().nanos();
     boolean locatedAll = cloud.locateAddresses(record, readings);
-    // Read the heartbeats again if the address lookup was slow. For example, after a lookup of
-    // eight seconds, the heartbeats read before it would make healthy nodes look unreachable.
+    // Read the heartbeats again if the address lookup was slow. Otherwise the heartbeats that we
+    // read before the lookup would look overdue, and healthy nodes would be suspected of having
+    // failed.
     if (ports.time().nanos() - lookupStartNanos > SLOW_LOOKUP_THRESHOLD.toNanos()) {
       readings = readBeats(record);
     }
@@ -163,8 +165,9 @@ public final class EvaluationRun {
             && NodeOrders.areNewerThanRecord(record, found.version(), readings);
     if (ordersAreAhead && !isLatestRecordVersion(found.version())) {
       cloud.resetAddressLookups();
-      // Retry as after a commit conflict. Another evaluation has committed since we read the
-      // record, so the nodes' newer orders do not prove that the record was restored from a backup.
+      // Start the round again, because another evaluation has updated the record since we read it.
+      // That update can explain why the nodes have newer orders, so we must not conclude that the
+      // record was restored from a backup.
       return handleCommitConflict();
     }
     Decision decision =
@@ -174,9 +177,9 @@ public final class EvaluationRun {
                 : record.withPublicIps(cloud.publicIps()),
             readings);
     if (decision.awaitsOnlyDryRuns()) {
-      // Make the dry runs without committing, so that the next round still sees the cause of the
-      // move, such as an expired ban. That round also reads the heartbeats again, because a dry run
-      // may take seconds.
+      // Test the address moves with dry runs, but do not commit yet. A commit could erase the
+      // reason for the move, such as an expired ban, before the next round reports that reason. The
+      // next round also reads fresh heartbeats, because a dry run may take seconds.
       cloud.dryRunSwitchovers(decision.next(), decision.dryRuns());
       knownVersion = found.version();
       return null;
@@ -214,8 +217,8 @@ public final class EvaluationRun {
     knownVersion = version;
     ClusterRecord current = needsCommit ? next : record;
     orderSender.send(current, version, readings);
-    // Send a pending critical alert before calling the cloud. If the cloud API hangs, the calls
-    // could otherwise delay the alert by half a minute.
+    // If an alert that a group is down is pending, send the alert before calling the cloud.
+    // Otherwise a hanging cloud API could delay the alert by half a minute.
     if (decision.makesProgress() && Warnings.hasUnsentGroupDownAlert(current)) {
       outboxFlush.deliver(new Reading.Found(version, current));
     }
@@ -293,14 +296,14 @@ public final class EvaluationRun {
     for (Map.Entry<String, NodeReading> first : firstReadings.entrySet()) {
       NodeRecord nodeBefore = recordAtFirstRead.node(first.getKey());
       NodeRecord nodeNow = record.node(first.getKey());
-      // Discard the first readings if a node that had no heartbeat has sent one since. If that
-      // heartbeat were deleted again, the two empty readings would falsely suggest that the node
-      // was unreachable the whole time.
+      // Discard the first readings if a node had no heartbeat then, but has sent one since. A
+      // delayed 'destroy' command could delete the new heartbeat. Both readings would then be
+      // empty, and the node would seem to have been unreachable the whole time.
       boolean beatAppeared =
           first.getValue() instanceof NodeReading.NotHeard
               && !Objects.equals(nodeNow.lastBeat(), nodeBefore.lastBeat());
       // Also discard the first readings if a node has rebooted since. Otherwise a delayed heartbeat
-      // from the previous boot could be mistaken for proof that this boot is still running.
+      // from before the reboot could make it seem that the node has not rebooted.
       if (beatAppeared || !nodeNow.endedBoots().equals(nodeBefore.endedBoots())) {
         return true;
       }
@@ -355,8 +358,9 @@ public final class EvaluationRun {
       return false;
     }
     totalPause = totalPause.plus(wait);
-    // Ignore the limit on pauses while confirming that a node's heartbeats have stopped. One
-    // evaluation must make both reads, so a later evaluation would have to start over.
+    // Ignore the limit on pauses while confirming that a node's heartbeats have stopped. The
+    // confirmation compares two reads made by the same evaluation, so the next evaluation would
+    // have to start over.
     boolean isConfirmingNodeLoss = decision.suspectRecheckTime().isPositive();
     if (trigger == Trigger.BEAT
         && (record.isHandingOver() || record.isMaintenanceEnding())
@@ -367,9 +371,9 @@ public final class EvaluationRun {
     if (wait.compareTo(MIN_WAIT_TO_SEND_ALERTS) >= 0) {
       outboxFlush.deliver(new Reading.Found(version, record));
     }
-    // Pause only briefly if a heartbeat triggered this evaluation. A peer's report of a lost node
-    // may be queued behind this evaluation in the event stream, and only reading the heartbeats
-    // again reveals that report.
+    // If a heartbeat triggered this evaluation, pause only briefly and then read the heartbeats
+    // again. The event stream delivers nothing else until this evaluation ends, so a long pause
+    // would hide a new report that a node has failed.
     ports
         .time()
         .pause(trigger == Trigger.BEAT ? Collections.min(List.of(wait, MAX_SINGLE_PAUSE)) : wait);

@@ -273,10 +273,9 @@ public final class Operator {
   private Reply handleCommitResult(
       String cluster, OperatorCommand command, Commit commit, String message) {
     if (commit instanceof Commit.Unknown unknown) {
-      evaluation.run(
-          // Evaluate anyway: the commit may have succeeded, and no node would trigger an evaluation
-          // for it.
-          cluster, Trigger.OPERATOR);
+      // Evaluate the cluster in case the commit succeeded. The nodes do not know about the
+      // command, so they would not trigger an evaluation.
+      evaluation.run(cluster, Trigger.OPERATOR);
       return new Reply.Unavailable(
           "the command may or may not have taken effect: " + unknown.detail());
     }

@@ -77,9 +77,9 @@ final class OrderSender {
         hasFirstOrders |= !record.hasIssued(storedOrders);
       }
     }
-    // Before sending a node its first orders from this record, check that the record is still the
-    // live one. If the cluster was recreated while this evaluation was paused, we would otherwise
-    // overwrite the new cluster's orders.
+    // Before sending a node its first orders, check that the cluster record has not been replaced.
+    // The cluster may have been destroyed and created again while this evaluation was paused, and
+    // we must not overwrite the new cluster's orders.
     if (hasFirstOrders && !isCurrentRecordIncarnation(record)) {
       return;
     }
@@ -121,8 +121,8 @@ final class OrderSender {
       return Orders.forDestroyedCluster(
           record.spec().cluster(), new Stamp(record.incarnation(), version));
     }
-    // If the node has no valid heartbeat, take the boot id from its stored orders, so that a start
-    // order for that boot can still be revoked.
+    // If the node has no valid heartbeat, take its boot id from the stored orders. New orders need
+    // a boot id, and we must still be able to revoke an earlier order to start a group.
     LastBeat lastBeat = record.node(node.name()).lastBeat();
     String boot =
         lastBeat != null && !lastBeat.isMalformed()

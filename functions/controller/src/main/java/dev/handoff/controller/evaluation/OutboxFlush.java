@@ -104,16 +104,16 @@ public final class OutboxFlush {
   Outcome finish(ClusterRecord record, long version, Decision decision) {
     Reading.Found stored = deliver(new Reading.Found(version, record));
     ClusterRecord cleared = stored.record();
-    // Remove a destroyed cluster's record only after every node has its final orders. Until then, a
-    // paused function could resume and store older orders.
+    // Remove a destroyed cluster's record only after the final orders are stored for every node.
+    // Until then, a paused evaluation could resume and store outdated orders.
     if (cleared.isDestroyed()
         && cleared.outbox().isEmpty()
         && orderSender.allNodesHaveFinalOrders(cleared)) {
       return removeCluster(cleared, stored.version(), decision);
     }
-    // Update the orders after delivering alerts, so that the nodes stop sending urgent heartbeats
-    // for them. After a commit conflict our record may be outdated, so leave the update to the next
-    // evaluation.
+    // Update the nodes' orders to show that the alerts were sent, because the nodes keep triggering
+    // evaluations while alerts are pending. Skip the update after a commit conflict, because our
+    // copy of the record is then outdated.
     if (!cleared.outbox().equals(record.outbox())
         && !hadCommitConflict
         && cleared.deletion() == null) {
@@ -129,9 +129,9 @@ public final class OutboxFlush {
    */
   Reading.Found deliver(Reading.Found found) {
     Reading.Found stored = tryToDeliverOutbox(found);
-    // After a commit conflict, retry once with the newer record if an entry is overdue. If the
-    // cloud API hangs, every evaluation may lose against a later one, and without this retry none
-    // would ever send the alerts.
+    // If a commit conflict has left an overdue alert unsent, retry once with the newer record.
+    // While the cloud API hangs, evaluations overlap and may all run into conflicts. Without this
+    // retry, none of them would send the alert.
     if (hadCommitConflict
         && hasOverdueEntry(stored.record())
         && ports.store().read(cluster) instanceof Reading.Found newer
@@ -192,8 +192,8 @@ public final class OutboxFlush {
         ownClaimTime = now;
         yield new Reading.Found(version, claimed);
       }
-      // Send the alerts without a claim if the claim makes the record too large, because only
-      // delivering the outbox frees space in the record.
+      // If the record is too large to store our lock on the outbox, send the alerts without the
+      // lock. Only delivering the alerts frees space in the record.
       case Commit.TooLarge _ -> found;
       case Commit.Conflict _ -> {
         hadCommitConflict = true;

@@ -46,7 +46,7 @@ final class PoolUpkeep {
   private boolean listedAllPools;
 
   /**
-   * Creates the pool maintenance step of one evaluation.
+   * Creates the step of an evaluation that updates the pools.
    *
    * @param decision the evaluation's last decision
    */
@@ -65,8 +65,9 @@ final class PoolUpkeep {
     boolean groupAwaitsListing =
         decision.steps().values().stream().anyMatch(Step.AwaitListing.class::isInstance);
     boolean triggeredByBeat = trigger == Trigger.BEAT || trigger == Trigger.FIRST_BEAT;
-    // Skip the pool calls during a handover, because they would delay its next step: the event
-    // stream delivers the next urgent heartbeat only after this evaluation has ended.
+    // If a heartbeat triggered this evaluation during a handover, skip the pool calls unless a
+    // group is waiting for them. The calls would delay the handover, because the event stream
+    // delivers the next heartbeat only after this evaluation has ended.
     if (triggeredByBeat && !groupAwaitsListing && decision.next().isHandingOver()) {
       return false;
     }
@@ -128,8 +129,9 @@ final class PoolUpkeep {
       }
       case Result.Failed(String detail) -> {
         problems.add("the hook of " + node.name() + ": " + detail);
-        // Record the failed call as JUST_UP, which keeps the member's uptime. The member is not at
-        // fault, so it should not have to stay up for another minute before the retry.
+        // Do not reset the member's recorded uptime, because the failed call is not the member's
+        // fault. Only the kind JUST_UP keeps the uptime. After a reset, the member might have to
+        // stay up for another minute to count as ready.
         notReadyReasons.put(
             node.name(),
             new Readiness.NotReadyReason(

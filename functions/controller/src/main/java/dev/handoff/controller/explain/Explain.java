@@ -179,8 +179,8 @@ public final class Explain {
       return "%s %s: no node may run the whole group (%s)."
           .formatted(name, state, explanation.whole().outcome().describe());
     }
-    // Name the target node if the group is not there yet. The usual text, "No other node can run
-    // it", would seem to refer to the current owner, and so would contradict the pending move.
+    // Name the target node if the group has not moved there yet. The usual text, "No other node can
+    // run it", would wrongly suggest that the group must stay on its current node.
     String reason =
         !targetNode.equals(owner) && scoreOf(targetNode).verdict() == Verdict.Chosen.ONLY_ONE_LEFT
             ? "Only " + targetNode + " can run it."

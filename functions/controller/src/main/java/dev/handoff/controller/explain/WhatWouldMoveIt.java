@@ -100,8 +100,8 @@ final class WhatWouldMoveIt {
       }
     }
     if (others.isEmpty()) {
-      // Distinguish whether the group is already on its only eligible node. The move may still be
-      // pending, for example if the owner has died during maintenance.
+      // Say "cannot move" only if the group is already on its only eligible node. The group may
+      // still have to move there, for example if its owner has died during maintenance.
       return List.of(
           node.equals(preview.record().group(group.name()).owner())
               ? "it cannot move at present: no other node may run it"

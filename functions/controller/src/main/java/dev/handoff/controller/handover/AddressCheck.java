@@ -45,9 +45,9 @@ final class AddressCheck {
       HandoverContext context, Assignment assignment, Phase.Moving phase) {
     List<Address> addresses = assignment.addresses(context.group());
     Place destination = new Place.AtNode(Objects.requireNonNull(assignment.destination()));
-    // When the group changes nodes, trust an address lookup only after this handover has made its
-    // own call. For example, if a move is cancelled just after its call, the cloud may still show
-    // the address at the original node although the address is about to leave.
+    // Do not trust an address lookup until this handover has asked the cloud to move the address. A
+    // call from a cancelled move may still be in progress, so an address that looks correct may be
+    // about to leave the node.
     String from = phase.handover().from();
     boolean mayBeStale =
         from != null
@@ -80,8 +80,8 @@ final class AddressCheck {
     if (!refusals.isEmpty()) {
       var refused =
           Phase.Moving.beforeFirstCall(phase.handover(), refusals.toString(), phase.overlap());
-      // Retry less often once the refusal has persisted. A missing permission, for example, lasts
-      // until an operator acts, and not every evaluation until then should make a cloud call.
+      // Retry less often if the cloud has been refusing the move for a while. The cause, such as a
+      // missing permission, probably needs an operator, so frequent calls would be wasted.
       boolean isPersistent =
           context
               .record()
@@ -90,17 +90,18 @@ final class AddressCheck {
               .isPresent();
       Instant nextAttemptAt = isPersistent ? context.now().plus(SLOW_RETRY_DELAY) : earliestRetry;
       Assignment next =
-          clearAnsweredCalls(context, assignment).withPhase(refused.withRetryAt(nextAttemptAt));
+          markMoveCallsFinished(context, assignment).withPhase(refused.withRetryAt(nextAttemptAt));
       return Optional.of(
           phase.refusal() == null ? new Step.Hold(next, refusals) : new Step.NoChange(next));
     }
     if (Moved.areThrottled(addresses, context.moveResults())) {
       return Optional.of(
           new Step.NoChange(
-              clearAnsweredCalls(context, assignment).withPhase(phase.withRetryAt(earliestRetry))));
+              markMoveCallsFinished(context, assignment)
+                  .withPhase(phase.withRetryAt(earliestRetry))));
     }
-    // If the cloud accepted all calls, retry only after the longest time that they may need to take
-    // effect. Otherwise retry after a short delay.
+    // If the cloud accepted all calls, give them their full time to take effect before retrying. If
+    // not, retry after a short delay.
     boolean accepted =
         addresses.stream()
             .map(a -> context.moveResults().get(a.name()))
@@ -134,11 +135,11 @@ final class AddressCheck {
   }
 
   /**
-   * Returns the assignment with {@code callsMayLandUntil} no longer covering this evaluation's move
-   * calls, provided that each call has a definite result. The time for earlier attempts is kept,
-   * because their unanswered calls may still take effect.
+   * Returns the assignment in which this evaluation's cloud calls no longer delay the next address
+   * move. Nothing changes if the result of one of these calls is unknown. The delay for the calls
+   * of earlier attempts is kept, because they may still take effect.
    */
-  static Assignment clearAnsweredCalls(HandoverContext context, Assignment assignment) {
+  static Assignment markMoveCallsFinished(HandoverContext context, Assignment assignment) {
     Instant earlier = context.earlierCallsMayLandUntil();
     if (earlier == null
         || context.group().addresses().stream()

@@ -48,7 +48,7 @@ final class AddressesFirst {
                 Optional.of(
                     startHandoverAfterAddressMove(
                         context,
-                        AddressCheck.clearAnsweredCalls(context, assignment),
+                        AddressCheck.markMoveCallsFinished(context, assignment),
                         phase.handover())));
       }
       if (chosenNode.equals(assignment.owner()) && hasOwnerNotRebooted(context, assignment)) {

@@ -49,8 +49,9 @@ final class HandoverStart {
       if (keepsUnreachableOwner(context, assignment)) {
         return Optional.empty();
       }
-      // If a new group may already be running but no node is eligible, start a handover without an
-      // owner to stop it. The nodes leave a new group untouched until its first handover.
+      // If no node is eligible for a new group that may already be running, stop the group by
+      // starting a handover to no node. Without a first handover, the nodes would leave its
+      // services running.
       boolean isNewAndRunning = assignment.isNew() && !assignment.holders().isEmpty();
       return assignment.owner() != null || isNewAndRunning ? placementCause : Optional.empty();
     }
@@ -75,8 +76,9 @@ final class HandoverStart {
         && (assignment.phase().ordersStart() || assignment.phase() instanceof Phase.Moving)) {
       return Optional.of(new Cause.OrderedAfter(restartingGroup));
     }
-    // Start a new epoch if a partially active group may run more resources, because only a report
-    // under a new epoch proves that the added resources have started.
+    // Start a new handover if a partially active group may now run more of its resources. The owner
+    // then has to report "active" again, under a new epoch, which proves that the added resources
+    // have started.
     boolean gainsResources = !context.placement().inactive().containsAll(assignment.inactive());
     return (partial && gainsResources)
             || wouldStartWhileHeldElsewhere(context, assignment, gainsResources)
@@ -169,10 +171,9 @@ final class HandoverStart {
     boolean runsOnTarget =
         to != null && isOnlyHolder(assignment, to) && isGroupRunningOn(context, to);
     String awaitedGroup = context.placement().awaits();
-    // Turn the handover into an ordered restart if the group still runs on the target node but must
-    // wait for a group that it depends on. This happens, for example, if the move of several
-    // ordered groups is undone. As a restart, the group stops only after its own dependents have
-    // stopped.
+    // If the group still runs on the target node but must wait for a group that it depends on, it
+    // has to stop after all. Treat this as a restart caused by the order constraint, so that its
+    // own dependents stop first. This happens, for example, if a move of several groups is undone.
     Cause cause =
         runsOnTarget && awaitedGroup != null && !(reason instanceof Cause.OrderedAfter)
             ? new Cause.OrderedAfter(awaitedGroup)
@@ -229,10 +230,10 @@ final class HandoverStart {
             : List.of(
                 new ClusterEvent.HandoverBegun(
                     context.group().name(), handover.from(), to, next.epoch(), cause));
-    // Skip the Releasing phase if only the target node runs the group or is ordered to. A backup
-    // order would stop its services, even before dependent groups have stopped. This applies if a
-    // partially active group gains resources, if services were started manually after a reboot in
-    // maintenance, or if the group returns to a node that has not started to stop it.
+    // Skip the Releasing phase, which stops the group, if only the target node runs the group or is
+    // ordered to run it. That phase would needlessly stop working services, even before their
+    // dependents have stopped. For example, a partially active group gains resources, or a move is
+    // undone before the old owner has started to stop.
     boolean keepsOrder =
         to != null
             && isOnlyHolder(assignment, to)

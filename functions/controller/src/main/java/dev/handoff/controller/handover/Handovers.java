@@ -1,7 +1,7 @@
 package dev.handoff.controller.handover;
 
-import dev.handoff.controller.handover.Holders.Clearance;
 import dev.handoff.controller.handover.Holders.ReportedState;
+import dev.handoff.controller.handover.Holders.StopStatus;
 import dev.handoff.controller.liveness.LivenessVerdict;
 import dev.handoff.controller.port.Fence.Fenced;
 import dev.handoff.controller.record.ActiveWarning;
@@ -64,11 +64,12 @@ public final class Handovers {
     if (!context.group().isManaged()) {
       return new Step.NoChange(stored);
     }
-    // Stop treating this evaluation's answered move calls as pending, except in the Moving phase.
-    // In that phase, the calls stay pending until the cloud shows that the addresses have arrived.
+    // A cloud call that may still be in progress delays the next address move. Lift that delay if
+    // the cloud has answered our calls. In the Moving phase, keep the delay until the cloud shows
+    // the addresses at their destination.
     Assignment assignment =
         context.hasMadeMoveCalls() && !(stored.phase() instanceof Phase.Moving)
-            ? AddressCheck.clearAnsweredCalls(context, stored)
+            ? AddressCheck.markMoveCallsFinished(context, stored)
             : stored;
     if (!assignment.otherHolders().isEmpty()) {
       assignment =
@@ -131,15 +132,15 @@ public final class Handovers {
   static Step advanceReleasingPhase(
       HandoverContext context, Assignment assignment, Handover handover) {
     if (Sequencing.findGroupToStopFirst(context.record(), context.group().name()).isPresent()) {
-      // Wait until the dependent group has stopped. Meanwhile, the nodes that run this group keep
-      // their start orders.
+      // Wait until the dependent group has stopped. Meanwhile, the nodes are ordered to leave this
+      // group as it is, because the dependent group still needs it.
       return new Step.WaitForNode(assignment);
     }
-    List<String> unclean = Holders.otherHoldersInState(context, assignment, Clearance.UNCLEAN);
+    List<String> unclean = Holders.otherHoldersInState(context, assignment, StopStatus.UNCLEAN);
     if (!unclean.isEmpty()) {
       return fenceNodeOrHoldGroup(context, assignment, unclean.getFirst(), handover);
     }
-    if (!Holders.otherHoldersInState(context, assignment, Clearance.STOPPING).isEmpty()) {
+    if (!Holders.otherHoldersInState(context, assignment, StopStatus.STOPPING).isEmpty()) {
       return new Step.WaitForNode(assignment);
     }
     Assignment next = assignment.withHold(null);
@@ -235,8 +236,9 @@ public final class Handovers {
         assignment.hold() instanceof Hold.FenceRefused held && held.node().equals(node);
     return switch (context.fenceResults().get(node)) {
       case null -> new Step.PowerOff(assignment, node);
-      // Keep the existing hold once a refused power-off has been reported. Each retry can fail with
-      // a different message, for example with another request id, which would send another alert.
+      // If the cloud's refusal to power off the node has already been reported, change nothing.
+      // Each retry can fail with a different message, such as a new request id, and recording that
+      // message would send another alert.
       case Fenced.Refused _, Fenced.NotYet _ when isRefusalReported ->
           new Step.NoChange(assignment);
       // Put the group on hold and alert the operator if the power-off stays unconfirmed, for
@@ -252,7 +254,8 @@ public final class Handovers {
 
   /**
    * Returns whether a power-off has been unconfirmed for too long. For a reachable node, the time
-   * is measured from its stop deadline, because the node is not powered off before then.
+   * is measured from its stop deadline, because the node is powered off earlier only if it reports
+   * a failed stop.
    */
   private static boolean isFenceOverdue(
       HandoverContext context, Assignment assignment, String node, Handover handover) {
@@ -284,7 +287,7 @@ public final class Handovers {
   private static Step advanceMovingPhase(
       HandoverContext context, Assignment assignment, Phase.Moving phase) {
     if (!phase.ordersStart()
-        && !Holders.otherHoldersInState(context, assignment, Clearance.UNCLEAN).isEmpty()) {
+        && !Holders.otherHoldersInState(context, assignment, StopStatus.UNCLEAN).isEmpty()) {
       // Return to the Releasing phase, because a node that was considered stopped may be running
       // the group again, and must stop before the owner starts.
       return Step.Advance.to(
@@ -294,7 +297,7 @@ public final class Handovers {
     return AddressCheck.findNextMoveStep(context, assignment, phase)
         .orElseGet(() ->
             orderOwnerToStart(
-                context, AddressCheck.clearAnsweredCalls(context, assignment), phase));
+                context, AddressCheck.markMoveCallsFinished(context, assignment), phase));
   }
 
   /**
@@ -359,9 +362,9 @@ public final class Handovers {
             .findFirst()
             .orElse("the node gave no reason");
       }
-      // Treat a service that has failed but is still starting as being retried, even if start
-      // failures are fatal. A start that has timed out may continue after its failure was cleared
-      // or has expired.
+      // A failed service is being retried if start failures are not fatal, or if it is starting
+      // right now. The second case covers a start that timed out, and that continues after its
+      // failure was cleared or has expired.
       Predicate<ResourceReport> isRetried =
           service ->
               service.failures() > 0
@@ -465,7 +468,7 @@ public final class Handovers {
     boolean paged =
         ActiveWarning.findRaised(context.record(), WarningKind.GROUP_DOWN, context.group().name())
             .isPresent();
-    return Holders.otherHoldersInState(context, assignment, Clearance.UNCLEAN).stream()
+    return Holders.otherHoldersInState(context, assignment, StopStatus.UNCLEAN).stream()
         .filter(node -> context.livenessOf(node).isOffline())
         .findFirst()
         .map(node ->

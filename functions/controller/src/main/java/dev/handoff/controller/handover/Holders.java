@@ -1,9 +1,9 @@
 package dev.handoff.controller.handover;
 
-import static dev.handoff.controller.handover.Holders.Clearance.CLEAR;
-import static dev.handoff.controller.handover.Holders.Clearance.STOPPED;
-import static dev.handoff.controller.handover.Holders.Clearance.STOPPING;
-import static dev.handoff.controller.handover.Holders.Clearance.UNCLEAN;
+import static dev.handoff.controller.handover.Holders.StopStatus.CLEAR;
+import static dev.handoff.controller.handover.Holders.StopStatus.STOPPED;
+import static dev.handoff.controller.handover.Holders.StopStatus.STOPPING;
+import static dev.handoff.controller.handover.Holders.StopStatus.UNCLEAN;
 
 import dev.handoff.controller.liveness.LivenessVerdict;
 import dev.handoff.controller.port.Fence.Fenced;
@@ -41,7 +41,8 @@ import java.util.stream.Stream;
 /**
  * Tracks the holders of a group, which are the nodes that may still be running it. {@link
  * Handovers} never orders a node to start a group while another node holds it. This prevents a
- * service from running twice. Start reading at {@link #updateFromReadings} and {@code clearanceOf}.
+ * service from running twice. Start reading at {@link #updateFromReadings} and {@code
+ * stopStatusOf}.
  *
  * <p>A node becomes a holder in the commit that orders it to start (see {@link Assignment}), or
  * when the state store shows that it may be running the group. Each handover increments the group's
@@ -66,7 +67,7 @@ public final class Holders {
    * How certain it is that a holder (a node that may be running the group) has stopped. See "When a
    * holder is clear" in internals/handover.md.
    */
-  enum Clearance {
+  enum StopStatus {
     /**
      * The node runs no part of the group and will not start it, so the node is no longer a holder.
      */
@@ -99,14 +100,14 @@ public final class Holders {
       ClusterRecord record, GroupSpec group, Map<String, NodeReading> readings) {
     Assignment assignment = record.group(group.name());
     Map<String, Holder> holders = new TreeMap<>(assignment.holders());
-    // Register newly found holders under the previous epoch. A stop report is trusted only from a
-    // later epoch, so the node must first apply the current order, or the first order of a new
-    // group.
+    // If a node turns out to be running the group, record it under the previous epoch. Only a stop
+    // report from a later epoch is trusted, so the node must apply its current order before it can
+    // count as stopped.
     long previousEpoch = Math.max(0, assignment.epoch() - 1);
     readings.forEach((node, reading) -> {
-      // Assume that a node may be running the group if its orders come from another record, for
-      // example one that was lost. This record cannot know which of those orders the node has
-      // carried out.
+      // Assume that a node may be running the group if its orders come from another cluster record,
+      // for example a record that was lost. The controller cannot know which of those orders the
+      // node has carried out.
       Orders orders = reading.orders();
       boolean isUnknown = assignment.isNew() || record.node(node).presence() == Presence.NEVER_SEEN;
       if (isUnknown
@@ -117,7 +118,7 @@ public final class Holders {
         holders.putIfAbsent(node, new Holder(previousEpoch, orders.boot(), true));
       }
       if (reading instanceof NodeReading.Heard(Beat beat, _)) {
-        // Add the node as a holder if its heartbeat shows that it runs the group. For example, an
+        // Record that the node may be running the group if its heartbeat says so. For example, an
         // operator has started a service manually, or a lost node has come back with the service
         // running.
         boolean runs =
@@ -126,8 +127,8 @@ public final class Holders {
         if (runs && (assignment.isNew() || !record.node(node).hasSeen(beat))) {
           holders.putIfAbsent(node, Holder.inferred(previousEpoch));
         } else if (assignment.isNew() && record.isObeyedBy(beat) && record.hasIssued(orders)) {
-          // Remove the holder, because the node runs no part of this new group and no node has a
-          // start order yet.
+          // Stop assuming that the node may be running this new group. The node reports no running
+          // service of the group, and no node has been ordered to start it yet.
           holders.remove(node);
         }
       }
@@ -162,9 +163,9 @@ public final class Holders {
    * state.
    */
   static List<String> otherHoldersInState(
-      HandoverContext context, Assignment assignment, Clearance state) {
+      HandoverContext context, Assignment assignment, StopStatus state) {
     return assignment.otherHolders().stream()
-        .filter(node -> clearanceOf(context, assignment, node) == state)
+        .filter(node -> stopStatusOf(context, assignment, node) == state)
         .toList();
   }
 
@@ -172,17 +173,17 @@ public final class Holders {
    * Returns how certain it is that the node has stopped the group, based on its last report, its
    * stop deadline and its stored orders.
    */
-  static Clearance clearanceOf(HandoverContext context, Assignment assignment, String node) {
+  static StopStatus stopStatusOf(HandoverContext context, Assignment assignment, String node) {
     if (context.cluster().node(node).isEmpty()
         || context.fenceResults().get(node) instanceof Fenced.Off) {
       return CLEAR;
     }
     Holder holder = Objects.requireNonNull(assignment.holders().get(node));
-    Clearance state = clearanceFromLiveness(context, node, holder);
+    StopStatus state = stopStatusIgnoringDeadline(context, node, holder);
     if (state == STOPPING && isStoppedAndSelfFenced(context, node)) {
-      // Trust a self-fenced node's stop report only once the report must be newer than the backup
-      // order. An older report may have arrived late and overwritten a newer heartbeat, after which
-      // the node may have read its old start order and started again.
+      // Trust a self-fenced node's stop report only a heartbeat timeout after the node was ordered
+      // to stop. Until then, the report may be a delayed heartbeat, and the node may have restarted
+      // the group since sending it.
       if (!isBackupOrderOlderThanTimeout(context, assignment, node)) {
         return STOPPING;
       }
@@ -199,7 +200,8 @@ public final class Holders {
       return UNCLEAN;
     }
     if (!context.group().exclusiveServices().isEmpty()
-        && isReleaseOverdue(context.record(), node, context.livenessOf(node), context.now())) {
+        && isLeaseExpiryReportOverdue(
+            context.record(), node, context.livenessOf(node), context.now())) {
       return UNCLEAN;
     }
     return isStartOrderRevoked(context, node, holder) && !mayLostNodeStillServe(context, node)
@@ -212,7 +214,7 @@ public final class Holders {
    * The peers may be unreachable too and still be extending the lease, so an operator must be
    * alerted. Always returns false if the cluster uses fencing.
    */
-  public static boolean isReleaseOverdue(
+  public static boolean isLeaseExpiryReportOverdue(
       ClusterRecord record, String node, LivenessVerdict verdict, Instant now) {
     LastBeat last = record.node(node).lastBeat();
     BeatSpec timing = record.beatTimingOf(node);
@@ -261,9 +263,9 @@ public final class Holders {
     if (context.livenessOf(node) instanceof LivenessVerdict.Unreadable && holder.boot() == null) {
       return true;
     }
-    // Only the Releasing phase has a stop deadline. In later phases of a handover, allow the node
-    // no time, so that the handover returns to Releasing. Outside a handover, allow unlimited time,
-    // because no new owner is waiting for the node to stop.
+    // In the Releasing phase, the node has until the stop deadline. Later phases have no such
+    // deadline, so return false, which sends the handover back to Releasing. Outside a handover
+    // there is no time limit, because no new owner is waiting.
     return assignment.phase() instanceof Phase.Releasing releasing
         ? context.now().isBefore(releasing.deadline())
         : assignment.phase().handoverUnderWay() == null;
@@ -298,7 +300,7 @@ public final class Holders {
    * Returns how certain it is that the node has stopped the group, based on its liveness and its
    * last heartbeat. The stop deadline is not considered.
    */
-  private static Clearance clearanceFromLiveness(
+  private static StopStatus stopStatusIgnoringDeadline(
       HandoverContext context, String node, Holder holder) {
     LivenessVerdict verdict = context.livenessOf(node);
     // Also wait for services that are no longer in the spec. If a spec drops the group's last
@@ -324,16 +326,15 @@ public final class Holders {
         verdict.lastBeat().map(b -> new ReportedState(b, context.group()));
     return switch (verdict) {
       case LivenessVerdict.Alive _, LivenessVerdict.Suspect _ ->
-          clearanceFromReport(context, last.orElseThrow(), holder);
+          stopStatusOfReachableNode(context, last.orElseThrow(), holder);
       // If only peers report the node as lost, let the addresses move, but do not power it off
       // until it has had time to send a heartbeat. Any process on a peer could falsely report a
       // healthy node as lost.
       case LivenessVerdict.Unreachable unreachable when context.cluster().fence() != Fencing.NONE ->
           unreachable.isOnlyReportedLostByPeers() ? STOPPED : UNCLEAN;
-      // Do not assume that the node has stopped if its plan may lack self-fencing, for example
-      // because self-fencing was turned on while it was cut off, or because it refuses the new
-      // plan. The node may have started the group after its last heartbeat, and nothing would stop
-      // it.
+      // Do not assume that an unreachable node has stopped if it may not know that self-fencing is
+      // on. For example, self-fencing was enabled while the node was cut off. The node may have
+      // started the group after its last heartbeat, and nothing would stop it.
       case LivenessVerdict.Unreachable _
           when holder.boot() != null && mayLackSelfFencing(context.record(), node) ->
           STOPPING;
@@ -357,11 +358,11 @@ public final class Holders {
    * Returns whether a reachable node has stopped the group, is still stopping it or has failed to
    * stop it, according to its own report.
    */
-  private static Clearance clearanceFromReport(
+  private static StopStatus stopStatusOfReachableNode(
       HandoverContext context, ReportedState report, Holder holder) {
-    // Trust a stop report only if the node has applied a later order than its start order, or a
-    // reboot has voided the start order. A report of "backup" in the same epoch proves nothing,
-    // because the node may be about to read its start order.
+    // Trust a stop report only if the node's start order can no longer take effect, because the
+    // node has rebooted or has applied a newer order. Otherwise the node may simply not have read
+    // its start order yet.
     boolean rebooted = holder.boot() != null && !holder.boot().equals(report.beat().boot());
     if (rebooted || report.epoch() > holder.epoch()) {
       if (report.progress() == Progress.STOP_FAILED) {
@@ -371,8 +372,9 @@ public final class Holders {
     }
 
     // Treat a node that has given up on the group as stopped, so that the failover need not wait
-    // for another heartbeat. Do not do so if the node might start again: a partial start order may
-    // omit the failed service and start the rest, and 'when-all-fail: retry' makes the node retry.
+    // for another heartbeat. There are two exceptions, in which the node might start again. With
+    // 'when-all-fail: retry', the node retries. With an order to run only part of the group, the
+    // node may skip the failed service and start the rest.
     boolean staysDownAfterGivingUp =
         !context.cluster().keepsTrying()
             && holder.boot() != null
@@ -440,8 +442,8 @@ public final class Holders {
      * although it has failed.
      */
     public boolean isUp(ResourceReport service) {
-      // Pass 0 to include cleared failures. 'on-fail: block' leaves a failed service running, and a
-      // cleanup that clears the failure does not stop the service.
+      // A service that failed with 'on-fail: block' is left running, even after an operator clears
+      // the failure. So look at all failures, by passing 0 as the number of cleared failures.
       boolean blocked = service.activeOnFail(0) == OnFail.BLOCK;
       return switch (service.state()) {
         case RUNNING, STARTING, STOPPING -> true;

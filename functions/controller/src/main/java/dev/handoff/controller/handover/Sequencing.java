@@ -161,10 +161,10 @@ public final class Sequencing {
       ClusterLiveness liveness) {
     Assignment first = record.group(edge.first().name());
     Assignment then = record.group(edge.then().name());
-    // Do not make a running group wait unless the constraint restarts it. For example, if a
-    // partially active group gains resources, waiting would stop the part that already runs. The
-    // wait still applies if the owner has no start order, because it is stopping anyway, and to a
-    // new service, which can wait while the rest runs.
+    // Do not make a running group wait for its predecessor, because waiting would stop its
+    // services. There are three exceptions. The constraint may require a restart. The owner may be
+    // stopping the group anyway. Or the group may have a new service, which can wait while the rest
+    // keeps running.
     if (!edge.restartsDependent()
         && then.phase().ordersStart()
         && then.awaitingInspection().isEmpty()
@@ -218,8 +218,9 @@ public final class Sequencing {
     return edge.requiresOwnerOnlyResource()
         && switch (record.group(edge.first().name()).phase()) {
           case Phase.Releasing releasing -> interruptsGroup(releasing.handover());
-          // Count a reboot as an interruption in the Moving phase too, because the handover skips
-          // Releasing if the rebooted owner already runs the group again.
+          // A reboot of the owner always interrupts the group. Check for it in the Moving phase
+          // too, because the Releasing phase is skipped if the rebooted owner already runs the
+          // group again.
           case Phase.Moving moving -> moving.handover().cause() instanceof Cause.NodeRebooted;
           default -> false;
         };

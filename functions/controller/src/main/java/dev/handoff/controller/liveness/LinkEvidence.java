@@ -75,10 +75,10 @@ final class LinkEvidence {
     if (!(verdict instanceof LivenessVerdict.Unreachable unreachable)) {
       return verdict;
     }
-    // Release: assume that the node may still be serving until a peer reports that the node's lease
-    // has expired. Missing heartbeats do not prove that the node has fenced itself, because peers
-    // extend the lease over the link. To find out whether the node uses the link, also check the
-    // record, because the last heartbeat may be malformed or stored out of order.
+    // Assume that the node may still be serving until a peer reports that its self-fencing lease
+    // has expired. Missing heartbeats do not prove this, because peers can extend the lease over
+    // the peer link. The last heartbeat may be malformed or outdated, so also ask the record
+    // whether the node uses the link.
     boolean usesLink = ownReport != null || record.beatTimingOf(node).link() != null;
     boolean selfFences = record.spec().selfFencing().action() != SelfFencing.Action.IGNORE;
     Set<Caveat> caveats = EnumSet.noneOf(Caveat.class);
@@ -116,9 +116,9 @@ final class LinkEvidence {
     if (!peers.stream().allMatch(peer -> linkReportOf(peer).state(node).isUp())) {
       return Optional.empty();
     }
-    // Require the owner to claim failsafe mode only if another node could take over. An owner drops
-    // the claim when the state of its groups or probes changes, so that it gets replaced. Without a
-    // replacement, stopping the owner would not help.
+    // An owner that cannot reach the store signals FAILSAFE to its peers as long as its health is
+    // unchanged. Without that signal, let the owner be declared lost, so that its groups fail over.
+    // If no other node could take over, keep the owner anyway, because stopping it would not help.
     boolean replaceable =
         !record.maintenance()
             && livePeersOf(node)
@@ -136,8 +136,8 @@ final class LinkEvidence {
   private boolean hasCarriedOutAllOrders(Beat beat, List<String> ownedGroups) {
     NodeReading reading = evidence.readings().get(beat.node());
     Orders orders = reading == null ? null : reading.orders();
-    // Deny failsafe mode to a node that was already declared lost, because its peers may since have
-    // reported that its lease has expired.
+    // Require the node to be online. A node that was already declared lost must stay lost, because
+    // its peers may since have reported that its lease has expired.
     return record.node(beat.node()).presence() == NodeRecord.Presence.ONLINE
         && orders != null
         && orders.boot().equals(beat.boot())
@@ -188,9 +188,9 @@ final class LinkEvidence {
     var lostReport =
         new LinkReport.Peer(beat.node(), State.LOST, new BeatId(beat.boot(), beat.sequence()));
     List<String> peers = livePeersOf(beat.node()).toList();
-    // Trust the peers' reports only if all nodes involved have confirmed the current spec. The
-    // peers give the node one link timeout to write a new heartbeat. Under an older spec, the node
-    // may have a longer link timeout, and may not even have noticed that its links are down.
+    // Trust the peers' reports only if the node and its peers all use the current spec. With an
+    // older spec, the node may have a longer link timeout. Its peers could then report it as lost
+    // before it has noticed the broken links and written a new heartbeat.
     boolean sameTiming =
         Stream.concat(Stream.of(beat.node()), peers.stream())
             .allMatch(node -> record.node(node).formerPlans() == null);
@@ -216,8 +216,8 @@ final class LinkEvidence {
             ? LastBeat.ofMalformed(unreachable.malformedText(), evidence.now()).id()
             : new BeatId(beat.boot(), beat.sequence());
     var releasedReport = new LinkReport.Peer(node, State.RELEASED, lastBeatId);
-    // If the lost node lists no peers, accept the report from any other node. No peer was extending
-    // the lost node's lease, so any node can measure that the timeout has passed.
+    // If the lost node had no peers, let any other node report that its lease has expired. No peer
+    // could extend that lease, so any node can measure when it ends.
     Stream<String> peers =
         ownReport == null || ownReport.peers().isEmpty()
             ? storeVerdicts.keySet().stream()

@@ -143,9 +143,9 @@ public final class Liveness {
         return new LivenessVerdict.Unreachable(null, malformed.text(), spec.timeout(), Set.of());
       }
       if (malformed.beatOfEndedBoot() != null) {
-        // The heartbeat seems to come from an ended boot. Treat the node as alive if that boot's
-        // heartbeats span a whole timeout. If they do not yet, read again two intervals later, by
-        // when a live node's heartbeats will span the timeout.
+        // The heartbeat seems to be from before the node's last reboot. If such heartbeats have
+        // kept coming for a whole timeout, they cannot just be delayed, so treat the node as alive.
+        // If not, read again two intervals later, to give a live node time to show this.
         return StaleBeats.isBootStillRunning(
                 firstReading, malformed.beatOfEndedBoot(), delayBeforeSecondRead(spec))
             ? LivenessVerdict.Alive.viaStore(malformed.beatOfEndedBoot())
@@ -191,10 +191,10 @@ public final class Liveness {
     if ((reportedSilence.isEmpty() && !stale) || isInGracePeriod(evidence, spec)) {
       return LivenessVerdict.Alive.viaStore(beat);
     }
-    // The usual failover: declare the node unreachable immediately if a peer has seen no new
-    // heartbeat for a whole timeout, and the heartbeat's timestamp agrees. However, wait for a
-    // second read if that peer still reaches the node over the peer link, because the node may be
-    // about to retry its write, for example at the end of a store outage.
+    // This is the usual failover. Declare the node unreachable if a peer has seen no new heartbeat
+    // for a whole timeout, and the last heartbeat's timestamp is that old too. Wait if that peer
+    // still reaches the node over the peer link, because the node may be about to retry its write
+    // after a store outage.
     boolean looksOld = skewAdjustedAge(evidence, beat, now).compareTo(spec.timeout()) >= 0;
     if (reportedSilence.isPresent() && looksOld && !hasLinkToReportingPeer(evidence, beat)) {
       return LivenessVerdict.Unreachable.afterBeat(beat, reportedSilence.get());
@@ -246,10 +246,9 @@ public final class Liveness {
    * combined with one wrong clock would end a healthy node's lease early.
    */
   private static Duration skewAdjustedAge(Evidence evidence, Beat beat, Instant at) {
-    // In case the node's clock is behind, replace an implausibly early timestamp with the time at
-    // which the controller recorded the node's last heartbeat. A timestamp is implausible if it is
-    // earlier than the recording of the previous heartbeat, or so early that a scheduled evaluation
-    // would have found this heartbeat much sooner.
+    // The node's clock may be behind, so use the controller's own time if the heartbeat's timestamp
+    // is implausibly early. A new heartbeat should not be dated before the controller saw the
+    // previous one. A known heartbeat should not be dated long before the controller first saw it.
     LastBeat lastSeen = evidence.record().node(beat.node()).lastBeat();
     Duration tolerance =
         lastSeen != null && lastSeen.matches(beat.boot(), beat.sequence())
@@ -259,8 +258,8 @@ public final class Liveness {
         lastSeen != null && lastSeen.since().isAfter(beat.sent().plus(tolerance))
             ? lastSeen.since()
             : beat.sent();
-    // In case the controller's clock is ahead, cap the current time at one interval after the
-    // newest heartbeat of any other node. A clock that is ahead makes all heartbeats look old.
+    // The controller's clock may be ahead, which makes all heartbeats look old. So cap the current
+    // time at one interval after the newest heartbeat of the other nodes.
     Instant newestPeerTimestamp =
         evidence.readings().keySet().stream()
             .filter(node -> !node.equals(beat.node()))

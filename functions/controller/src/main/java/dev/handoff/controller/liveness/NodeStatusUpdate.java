@@ -71,8 +71,8 @@ public final class NodeStatusUpdate {
         RuntimeConstraints.removeEndedBy(
             record.withNodes(nodes), Ending.REBOOT, c -> update.rebootedNodes.contains(c.node()));
     if (hasNeverSeenAnyNode(record) && !hasNeverSeenAnyNode(next)) {
-      // The first node has just reported, so start timing how long new groups wait for the
-      // remaining nodes.
+      // The cluster's first heartbeat has just arrived. Start the timer that limits how long new
+      // groups wait for the remaining nodes.
       next = next.withFirstStartSince(now);
     }
     for (ClusterEvent event : update.events) {
@@ -89,10 +89,10 @@ public final class NodeStatusUpdate {
   private static boolean isExpectedDuringPoolChange(ClusterRecord record, ClusterEvent event) {
     return switch (event) {
       case ClusterEvent.NodeUnreachable unreachable ->
-          record.isIdleJoiningOrLeaving(unreachable.node());
-      case ClusterEvent.ResourceFailed failed -> record.isIdleJoiningOrLeaving(failed.node());
+          record.isIdleWhileJoiningOrLeaving(unreachable.node());
+      case ClusterEvent.ResourceFailed failed -> record.isIdleWhileJoiningOrLeaving(failed.node());
       case ClusterEvent.ResourceRecovered recovered ->
-          record.isIdleJoiningOrLeaving(recovered.node());
+          record.isIdleWhileJoiningOrLeaving(recovered.node());
       default -> false;
     };
   }
@@ -262,8 +262,8 @@ public final class NodeStatusUpdate {
       Optional<Kill> seen =
           nodeRecord.kills().stream().filter(k -> k.report().equals(report)).findAny();
       next.add(seen.orElse(new Kill(report, now)));
-      // Do not journal the kills in a node's first heartbeat, because they happened in a previous
-      // cluster of the same name.
+      // Do not journal the killed services that a node lists in its first heartbeat. They were
+      // killed in a previous cluster of the same name.
       if (seen.isEmpty() && nodeRecord.lastBeat() != null) {
         boolean repeated = recent.stream().anyMatch(kill -> kill.isForService(report.resource()));
         insertKillBeforeRecoveryEvent(
@@ -271,8 +271,9 @@ public final class NodeStatusUpdate {
                 report.resource(), beat.node(), report.reason(), repeated));
       }
     }
-    // Keep recent kills that the node no longer reports, so that the failover alert can still list
-    // them. A node forgets its kills when it reboots, which may be before the alert is sent.
+    // Remember recently killed services even if the node no longer reports them, so that the
+    // failover alert can list them. The node forgets them when it reboots, which may happen before
+    // the alert is sent.
     recent.stream()
         .filter(kill -> reported.stream().map(KillReport::resource).noneMatch(kill::isForService))
         .limit(KillReport.MAX_PER_BEAT - next.size())

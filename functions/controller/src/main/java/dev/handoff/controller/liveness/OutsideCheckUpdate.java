@@ -170,9 +170,9 @@ public record OutsideCheckUpdate(
   }
 
   private OutsideResult resultAfterPassedCheck(String node, OutsideResult stored) {
-    // Keep a failure that was found at the floating IP if the check has passed only at the node's
-    // own address. Otherwise, if a firewall drops only traffic to the floating IP, the group would
-    // fail back to this node and be rolled back forever.
+    // A check that passes at the node's own address does not clear a failure at the floating IP,
+    // because a firewall may block only the floating IP. Otherwise the group would fail back to
+    // this node and be rolled back, again and again.
     Finding finding = stored.finding();
     boolean keepsFinding = finding != null && finding.atSharedAddress() && !isOwner(node);
     return new OutsideResult(

@@ -82,9 +82,9 @@ public record Primaries(
         || Eligibility.isExcludedBySpecOrOperator(record, group, owner)) {
       return false;
     }
-    // Accept the owner's last passing result even though its heartbeat may be outdated. Otherwise,
-    // after all nodes have lost the store, a stale primary would get the group if it reconnected
-    // first.
+    // Assume that the owner is still a primary if its last heartbeat says so, even if that
+    // heartbeat is outdated. Otherwise, after a store outage, an old primary could get the group
+    // just by reconnecting first.
     return Probe.Primary.PASSES.equals(primaryCheckResultOf(owner))
         || refusesPlanContainingCheck(owner);
   }

@@ -44,9 +44,9 @@ final class StaleBeats {
 
   private static boolean isFromEndedBoot(NodeRecord nodeRecord, NodeReading.Heard heard) {
     String boot = heard.beat().boot();
-    // Also use the stored orders to detect an ended boot, because a new record has no list of
-    // earlier boots. If the heartbeat reports an epoch, its boot once had orders. If the stored
-    // orders are now for a different boot, that different boot must be the later one.
+    // A new cluster record has no list of ended boots, so also check the stored orders. A heartbeat
+    // with an epoch above zero shows that its boot once received orders. If the orders are now
+    // addressed to a different boot, the node has rebooted since that heartbeat.
     LastBeat last = nodeRecord.lastBeat();
     Orders orders = heard.orders();
     return nodeRecord.endedBoots().contains(boot)

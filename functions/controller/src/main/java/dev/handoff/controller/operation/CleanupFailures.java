@@ -73,8 +73,8 @@ final class CleanupFailures {
                 .withFailures(resetFailCounts(nodeRecord.failures(), resources))
                 .withReadiness(group.name(), readinessAfterCleanup(group, name))
             : nodeRecord);
-    // Also lift the failure constraints of the colocated groups, because a new owner that fails
-    // just after a switchover is banned for all groups that must run together.
+    // Clear the bans of the colocated groups too, because a failed switchover bans all of these
+    // groups from the target node.
     Set<String> colocatedGroups = before.spec().colocatedWith(Set.of(group.name()));
     return RuntimeConstraints.removeEndedBy(
         request.resetMoveLimit(before, group.name()).withNodes(nodes),

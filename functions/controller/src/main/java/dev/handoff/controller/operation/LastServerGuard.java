@@ -44,7 +44,7 @@ final class LastServerGuard {
   /**
    * Returns a refusal if the granted command risks an outage to which the operator has not
    * consented, and otherwise the result to commit. For {@code standby} and {@code ban}, that result
-   * also puts the resulting switchovers on probation.
+   * also allows the resulting switchovers to be rolled back if they fail.
    */
   static OperationResult refuseIfOutageNotAgreed(
       Evidence evidence, OperatorCommand command, Granted granted) {
@@ -56,9 +56,9 @@ final class LastServerGuard {
             .filter(_ -> command.lacksConsent())
             .orElseGet(() -> new Granted(guard.startOrEndProbations(), granted.message()));
       }
-      // Check these commands too if they unpin a group. For example, a group is pinned to a banned
-      // node because the cloud failed to move its address. If the other node has gone down since,
-      // unpinning the group would let the ban stop it.
+      // Check these commands too if they unpin a group, because that can cause an outage. For
+      // example, after a failed address move, a pin may keep a group running on a banned node. If
+      // no other node is available, removing the pin would stop the group.
       case OperatorCommand.Cleanup _, OperatorCommand.Clear _, OperatorCommand.Online _
           when !PinnedGroups.nodesByGroup(evidence.record())
               .equals(PinnedGroups.nodesByGroup(granted.next())) ->
@@ -109,9 +109,10 @@ final class LastServerGuard {
   }
 
   /**
-   * Returns the next record with a probation, which allows a rollback, started for each group that
-   * the command forces to another node. The probation starts now because the target may die before
-   * the handover starts, and the operator has not agreed to stop the group.
+   * Returns the next record with a probation started for each group that the command forces to
+   * another node. During a probation, a failed switchover is rolled back. The probation starts now
+   * because the target may die before the handover starts, and the operator has not agreed to stop
+   * the group.
    *
    * <p>If the operator has agreed to stop a group, its probation is removed instead, so that the
    * stop is not rolled back.

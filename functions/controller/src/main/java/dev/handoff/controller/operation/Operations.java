@@ -50,8 +50,8 @@ import org.jspecify.annotations.Nullable;
 public final class Operations {
 
   /**
-   * The extra time that a handover may take beyond its stop and start timeouts, or a probation
-   * beyond its planned end, before it is considered overdue.
+   * The extra time after which a handover or a probation is considered overdue. It is added to the
+   * handover's stop and start timeouts, and to the probation's planned end.
    */
   private static final Duration HANDOVER_MARGIN = Duration.ofMinutes(1);
 
@@ -75,9 +75,8 @@ public final class Operations {
     ClusterRecord withoutFailures = clearFailedSwitchovers(evidence.record(), command);
     var request = new Request(evidence.withRecord(withoutFailures), command, caller);
     OperationResult result = new Operations(request).dispatchCommand();
-    // Commit an otherwise redundant command if it clears a failed switchover, so that the move is
-    // retried. For example, the operator may repeat a ban because the group failed to leave the
-    // banned node.
+    // Accept a repeated command if it clears a failed switchover, so that the move is retried. For
+    // example, the operator may repeat a ban because the group failed to leave the banned node.
     if (result instanceof Unchanged(String message) && !withoutFailures.equals(evidence.record())) {
       result =
           request.grant(
@@ -89,8 +88,8 @@ public final class Operations {
   }
 
   /**
-   * Returns the record without the pins and finished probations that failed switchovers have left
-   * on the groups that the command affects, so that these groups can move again.
+   * Returns the record with the failed switchovers of the command's groups cleared, so that these
+   * groups can move again. This removes their pins and their finished probations.
    */
   private static ClusterRecord clearFailedSwitchovers(
       ClusterRecord record, OperatorCommand command) {
@@ -171,9 +170,9 @@ public final class Operations {
   }
 
   /**
-   * Returns the result of an apply with the operator's consent recorded: the new groups whose first
-   * start may stop copies of their programs on other nodes. A changed spec discards the consent
-   * that was given with earlier specs.
+   * Returns the result of an apply, with the operator's consent added to the record. The consent
+   * allows the first start of a new group to stop copies of its programs on other nodes. A changed
+   * spec discards the consent that was given with earlier specs.
    */
   private OperationResult recordConsentToStopCopies(
       OperationResult result, OperatorCommand.Apply apply) {
@@ -219,9 +218,9 @@ public final class Operations {
    * spec. The new record keeps only the unsent alerts and the journal's numbering.
    */
   private OperationResult recreateCluster(ClusterSpec spec) {
-    // After a restore, refuse a spec that omits a node which may be running a group. The spec may
-    // be as outdated as the backup, and the controller would never stop an omitted node, whether
-    // that node has a start order or keeps running in maintenance.
+    // After a restore from a backup, the operator's spec may be outdated too. Refuse the spec if it
+    // omits a node that may be running a group, because the controller would never stop the group
+    // on that node.
     for (Map.Entry<String, NodeReading> node : request.readings().entrySet()) {
       Orders orders = node.getValue().orders();
       if (record.isRestoredFromBackup()
@@ -272,8 +271,8 @@ public final class Operations {
                 .formatted(owner, group.getKey(), owner));
       }
       for (String holder : group.getValue().otherHolders()) {
-        // Refuse to remove a node that may still run the group only if the node is online. By
-        // removing an offline node, the operator confirms that it runs nothing.
+        // Refuse to remove an online node that may still be running the group. An offline node may
+        // be removed, because the operator thereby confirms that the node runs nothing.
         if (removesOrReplacesNode(spec, holder)
             && record.node(holder).presence() == Presence.ONLINE) {
           return new Refused(

@@ -57,8 +57,8 @@ public final class LinkPeers {
         LinkReport link = beat.link();
         peers.add(
             new LinkPeer(name, beat.boot(), link == null ? null : link.endpoint(), lost, timeout));
-        // Keep the list of peers while a lost node still uses the link, even if the spec has turned
-        // the link off, because a peer still has to report when that node's lease has expired.
+        // Keep the list of peers while a lost node still uses the peer link, even if the spec has
+        // turned the link off. A peer still has to report when the lost node's lease has expired.
         arePeersNeeded |= lost != null && link != null;
       } else {
         peers.add(new LinkPeer(name, recordedPeer.boot(), recordedPeer.endpoint(), lost, timeout));

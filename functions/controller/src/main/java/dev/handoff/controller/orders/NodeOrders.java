@@ -124,9 +124,9 @@ public final class NodeOrders {
     return readings.entrySet().stream()
         .anyMatch(node -> {
           Orders stored = node.getValue().orders();
-          // Treat orders from a different record as newer if the node has confirmed a plan of this
-          // record. The node must have had this record's orders then, so the different record has
-          // overwritten them since.
+          // If this cluster record issued the orders, compare the versions. If another record
+          // issued them, check whether the node has ever followed this record. If it has, the other
+          // record has replaced this record's orders, and so is newer.
           return stored != null
               && (record.hasIssued(stored)
                   ? stored.revision() > version

@@ -88,7 +88,7 @@ public final class Membership {
       return record;
     }
     Membership next = new Membership(record, findings, now);
-    next.forgetLongRemovedMembers();
+    next.forgetMembersRemovedLongAgo();
     record
         .members()
         .forEach((node, member) -> {
@@ -117,7 +117,7 @@ public final class Membership {
         .collect(Collectors.toSet());
   }
 
-  private void forgetLongRemovedMembers() {
+  private void forgetMembersRemovedLongAgo() {
     Map<String, PoolMember> kept = new TreeMap<>(record.members());
     kept.values()
         .removeIf(member -> member.stage() == Stage.GONE && !isWithinReplacementWindow(member));
@@ -145,11 +145,11 @@ public final class Membership {
       member = member.withUpSince(up ? Objects.requireNonNullElse(member.upSince(), now) : null);
     }
     if (hook == Hook.LAUNCH && member.awaitsLaunchHook()) {
-      // Forgive the new member's startup failures, because the pool now relies on the member and
-      // placement must accept it too. If the member already holds a group, keep its failures so
-      // that they count towards a failover.
+      // Clear the failures from the new member's startup. Auto Scaling now considers the member
+      // ready, so those failures must not stop it from taking over. If the member already runs a
+      // group, keep the failures, because they count towards a failover.
       record =
-          record.isIdleJoiningOrLeaving(node)
+          record.isIdleWhileJoiningOrLeaving(node)
               ? Readiness.withoutStartupFailures(record, node)
               : record;
       member = member.withStage(Stage.READY).withUpSince(null);
@@ -213,10 +213,9 @@ public final class Membership {
   }
 
   private void removeMember(String node, PoolMember member) {
-    journalMemberChange(
-        // Journal the removal first, because the event can close the node's incident only while the
-        // node is in the spec.
-        member, node, Change.REMOVED, null);
+    // Journal the removal first, because the event can close the node's incident only while the
+    // node is in the spec.
+    journalMemberChange(member, node, Change.REMOVED, null);
     Map<String, NodeRecord> remainingNodes = new TreeMap<>(record.nodes());
     remainingNodes.remove(node);
     setNodes(record.spec().nodes().stream().filter(other -> !other.name().equals(node)));
@@ -227,8 +226,8 @@ public final class Membership {
   }
 
   private void addNewInstancesAsNodes(PoolSpec pool) {
-    // Treat a new member as a possible replacement only if an earlier member of the pool is past
-    // its launch, because a pool's initial members replace nobody.
+    // Report new instances as replacements only once an earlier member of the pool has become ready
+    // or been removed. The first instances of a new pool replace nobody.
     boolean poolIsEstablished =
         record.members().values().stream()
             .anyMatch(member -> member.pool().equals(pool.name()) && !member.awaitsLaunchHook());

@@ -114,7 +114,7 @@ public final class Readiness {
     }
     return obstacle
         .map(NotReadyReason::detail)
-        .or(() -> findMissingReadinessProof(beat))
+        .or(() -> whyReadinessIsUnconfirmed(beat))
         .filter(_ -> !hasBeenUpForAMinute(node))
         .map(detail -> new NotReadyReason(detail, Kind.JUST_UP));
   }
@@ -197,7 +197,7 @@ public final class Readiness {
                             new NotReadyReason(
                                 found.reason(),
                                 found.isLasting() ? Kind.PERMANENT : Kind.TEMPORARY)),
-                scoreTermsExcludingNode(problem, group, beat.node()).stream()
+                scoreTermsThatBanNode(problem, group, beat.node()).stream()
                     .filter(Term.RuleHolds.class::isInstance)
                     .map(rule -> new NotReadyReason("rule " + rule.describe(), Kind.TEMPORARY))))
         .max(Comparator.comparing(NotReadyReason::kind))
@@ -208,7 +208,7 @@ public final class Readiness {
                 : Optional.empty());
   }
 
-  private Optional<String> findMissingReadinessProof(Beat beat) {
+  private Optional<String> whyReadinessIsUnconfirmed(Beat beat) {
     return groupsAllowedOnNode(PlacementInput.of(record, liveness, now), beat.node())
         .flatMap(
             group -> new Eligibility(record, group, beat).whyReadinessIsUnconfirmed(now).stream())
@@ -220,7 +220,7 @@ public final class Readiness {
     return record.spec().groups().stream()
         .filter(GroupSpec::isManaged)
         .filter(group ->
-            scoreTermsExcludingNode(problem, group, node).stream()
+            scoreTermsThatBanNode(problem, group, node).stream()
                 .noneMatch(this::isExclusionByConfiguration));
   }
 
@@ -228,7 +228,7 @@ public final class Readiness {
     return Optional.of(new NotReadyReason(detail, Kind.TEMPORARY));
   }
 
-  private static List<Term> scoreTermsExcludingNode(
+  private static List<Term> scoreTermsThatBanNode(
       PlacementProblem problem, GroupSpec group, String node) {
     return Placement.explain(problem, group.name()).orElseThrow().members().stream()
         .flatMap(member -> member.nodes().stream())

@@ -89,8 +89,9 @@ public interface NodeChannel {
         Beat parsedBeat = Json.read(beatJson, Beat.class);
         if (!parsedBeat.cluster().equals(spec.cluster())
             || !parsedBeat.node().equals(node.name())) {
-          // Ignore stored orders that belong to another cluster, so that we do not overwrite them.
-          // This happens if a spec names a machine of another cluster by mistake.
+          // If the stored orders belong to another cluster, report them as absent. We replace only
+          // orders that we have read, so the other cluster keeps its orders. This case arises if a
+          // spec names another cluster's machine by mistake.
           Orders stored = parseOrders(ordersJson);
           boolean belongToOtherCluster = stored != null && !spec.cluster().equals(stored.cluster());
           return new Malformed(
@@ -139,7 +140,8 @@ public interface NodeChannel {
      * @param text the raw text. The controller draws conclusions about the node only if this text
      *     stays unchanged
      * @param detail a description of the error
-     * @param orders the node's stored orders, or null if they are absent or malformed
+     * @param orders the node's stored orders, or null if they are absent, are malformed, or belong
+     *     to another cluster
      * @param beatOfEndedBoot the parsed heartbeat if it was rejected for coming from an earlier
      *     boot, or otherwise null
      */

@@ -285,7 +285,7 @@ public record ClusterRecord(
    * Returns whether a node is a pool member that is joining or leaving, and neither owns nor may be
    * running any group. No group depends on such a node.
    */
-  public boolean isIdleJoiningOrLeaving(String node) {
+  public boolean isIdleWhileJoiningOrLeaving(String node) {
     PoolMember member = members.get(node);
     return member != null
         && (member.awaitsLaunchHook() || member.isLeaving())
@@ -534,8 +534,8 @@ public record ClusterRecord(
   }
 
   /**
-   * Returns whether the cloud refuses the address move of a handover that started more than 30
-   * seconds into the group's open incident, and so counts as a retry.
+   * Returns whether the cloud has refused the address move of a retried handover. A handover counts
+   * as a retry if it started more than 30 seconds after the group's incident was opened.
    *
    * <p>Such retries are left to the scheduled evaluations. For example, if the cloud refuses every
    * node, the controller tries the nodes in turn. Each attempt is a new handover, which would

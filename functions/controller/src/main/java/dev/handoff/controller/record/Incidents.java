@@ -247,8 +247,10 @@ public final class Incidents {
   }
 
   /**
-   * Returns whether a failed service is expected to run again on the same node. If the service has
-   * reached its {@code migration-threshold}, the group moves instead, which is a separate incident.
+   * Returns whether a failed service is expected to run again on the same node. The result is false
+   * after a fatal failure or at the {@code migration-threshold}, because the group then moves,
+   * which is a separate incident. If the failure has an {@code on-fail} action, the result is
+   * always true.
    */
   public static boolean awaitsRecovery(ClusterEvent.ResourceFailed failed) {
     boolean isAtThreshold = Meta.isAtThreshold(failed.failCount(), failed.threshold());

@@ -69,8 +69,9 @@ public final class PinnedGroups {
 
   private static String describeFailedSwitchover(ClusterRecord record, RuntimeConstraint pin) {
     if (isGroupOnPinnedNode(record, pin)) {
-      // Say "still serves" only after a failed dry run, which stopped nothing. A pin without an
-      // expiry comes from a real move that failed, which may have interrupted clients.
+      // Say "still serves" only if the switchover failed in its dry run, because a dry run
+      // interrupts no clients. The expiry time identifies this case: a pin that was set after a
+      // real move failed never expires.
       String verb = pin.until() == null ? "keeps" : "still serves";
       return "%s %s %s: %s".formatted(pin.node(), verb, pin.group(), describe(pin));
     }
@@ -137,8 +138,9 @@ public final class PinnedGroups {
           case OperatorCommand.Standby standby -> constraint.isOn(standby.node());
           case OperatorCommand.Online online -> constraint.isOn(online.node());
           case OperatorCommand.Destroy _ -> true;
-          // Keep the pin on an apply, because a pipeline may apply the same spec repeatedly. A spec
-          // that has really changed removes the pin through Ending.NEW_SPEC.
+          // Keep the group pinned to its node on 'handoff apply', because a deployment pipeline may
+          // apply the same spec repeatedly. If the spec has really changed, the pin is removed
+          // elsewhere (see Ending.NEW_SPEC).
           case OperatorCommand.Apply _, OperatorCommand.Maintenance _ -> false;
         };
   }

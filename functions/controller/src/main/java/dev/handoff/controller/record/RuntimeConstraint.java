@@ -189,9 +189,9 @@ public record RuntimeConstraint(
   /** Returns the command line that clears this constraint. */
   public String undoCommand() {
     String verb = kind.isFailure() ? "cleanup" : "clear";
-    // Omit the node for a pinned group, so that the cleanup covers all nodes. The failed move may
-    // also have left an ADDRESS_REFUSED constraint on its target node, which would block the next
-    // attempt.
+    // If a failed move has pinned the group to its node, leave the node out of the command, so that
+    // the cleanup covers all nodes. The failure may also be recorded against the move's target
+    // node, where it would block the next attempt.
     return "handoff " + verb + " " + group + (kind == Kind.PINNED ? "" : " " + node);
   }
 }

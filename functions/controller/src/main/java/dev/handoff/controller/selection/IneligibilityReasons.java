@@ -139,8 +139,8 @@ public final class IneligibilityReasons {
     TakeoverReadiness readiness = record.node(node).readiness(group.unit());
     Optional<String> outsideCheckFailure =
         readiness.outsideCheckFinding().map(OutsideResult.Finding::describe);
-    // Suggest 'handoff cleanup' only if no node still reports the outside check as failing. A check
-    // that is still running clears the failure by itself once the node is repaired.
+    // Do not suggest 'handoff cleanup' while other nodes are still running the failing outside
+    // check. The failure then clears automatically as soon as the check passes.
     String remedy =
         readiness.failingSince().isPresent() ? null : formatCleanupCommand(group.unit(), node);
     outsideCheckFailure.ifPresent(finding -> obstacles.add(new Reason(finding, remedy)));

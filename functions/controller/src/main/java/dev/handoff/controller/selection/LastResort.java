@@ -66,9 +66,10 @@ final class LastResort {
     }
     ClusterRecord current = record;
     for (GroupSpec group : record.spec().groups()) {
-      // Ignore the failures of an owner that has recovered, for example after a backend outage that
-      // affected all nodes. Otherwise, another node's older failures would expire first, and the
-      // working group would be interrupted again to move there.
+      // Ignore the owner's past failures once the owner has recovered, so that the working group
+      // stays where it is. For example, after an outage of all nodes, a backup's failures may
+      // expire before the owner's. The group would otherwise move to that backup and interrupt its
+      // clients again.
       if (hasOwnerRecovered(record, group, liveness, now)) {
         current =
             ignoreFailuresOnNodes(
@@ -170,9 +171,9 @@ final class LastResort {
   private static Optional<ClusterRecord> ignoreMoreFailuresIfHelpful(
       ClusterRecord record, ClusterLiveness liveness, Instant now) {
     List<GroupSpec> groups = record.spec().groups();
-    // Try the recovered nodes for all groups before trying a node that still fails. Groups that
-    // share a service also share its failures, so ignoring a failure for one group affects the
-    // other groups too.
+    // For every group, look for a recovered node first. Only then consider nodes that are still
+    // failing. The order matters because groups can share a service, and ignoring that service's
+    // failure for one group ignores it for all of them.
     Stream<ClusterRecord> onRecoveredNodes =
         groups.stream()
             .filter(group -> mayMoveToRecoveredNode(record, group, liveness))
@@ -250,9 +251,9 @@ final class LastResort {
     if (owner == null || liveness.heartbeatOf(owner).isEmpty()) {
       return true;
     }
-    // Count the owner as recovered only if its failed services have since passed a monitor. Being
-    // "up" is not enough, because a service whose monitor cannot run also counts as up, even if the
-    // service has died and the node cannot restart it.
+    // Count the owner as recovered only if its failed services have since passed a health check.
+    // The test for "up" below is not enough, because it also accepts a dead service whose health
+    // check cannot be run.
     boolean hasPassedSince =
         servicesAtFailureThreshold(record, group, owner)
             .allMatch(s -> record.node(owner).failures(s.name()).passingSince() != null);

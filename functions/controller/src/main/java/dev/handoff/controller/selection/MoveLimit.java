@@ -24,7 +24,7 @@ public final class MoveLimit {
   /**
    * Returns the record with a hold on each group whose next move would exceed {@code
    * limits.max-moves}. The hold keeps the group on its owner, and is added only if the owner can
-   * still run the whole group.
+   * still run the whole group. A move that an operator has requested gets no hold.
    */
   public static ClusterRecord enforce(
       ClusterRecord record,

@@ -141,10 +141,9 @@ public final class Moves {
     if (finding == null) {
       return false;
     }
-    // Move the group off its owner only if the failure was confirmed since the owner got the group.
-    // For example, the group may have failed over to a node with a blocked port, which the operator
-    // has since opened. When another node comes back, the outdated failure must not move the group
-    // before the check has run again.
+    // Do not move a group off its owner because of a check that failed before the owner got the
+    // group. The problem may have been fixed since, for example by opening a blocked port, so the
+    // check must fail again first.
     return node.equals(assignment.owner())
         ? finding.evicts() && finding.epoch() == assignment.epoch()
         : !node.equals(assignment.destination());
@@ -174,8 +173,9 @@ public final class Moves {
 
   /**
    * Returns a comparator that sorts constraints in the order in which they are dropped, lowest
-   * precedence first. In a tie, the constraint on the owner is dropped first, so that the group
-   * stays where it is.
+   * precedence first. Ties are broken by the time of the cloud's refusal, oldest first, and then by
+   * the node's termination notice. If a tie remains, the constraint on the owner is dropped first,
+   * so that the group stays where it is.
    */
   private static Comparator<RuntimeConstraint> lowestPrecedenceFirst(ClusterRecord record) {
     return Comparator.<RuntimeConstraint>comparingInt(c -> effectivePrecedence(record, c))

@@ -223,9 +223,9 @@ public final class PlacementInput {
         .forEach((name, node) -> {
           var failures = node.failures(resource.name());
           if (failures.count() > 0) {
-            // Derive the time of the last failure from the expiry that FailureExpiry has computed,
-            // because placement always expires a fail-count one failure-timeout after the last
-            // failure.
+            // Adjust the time of the last failure so that the fail-count expires when FailureExpiry
+            // says it should. The placement module accepts no expiry time: it always adds
+            // failure-timeout to the time of the last failure.
             Instant expiry = FailureExpiry.of(record, resource.name(), name, failures);
             Duration timeout = group.options(resource.name()).meta().failureTimeout();
             Instant lastFailure = expiry == null ? now : expiry.minus(timeout);

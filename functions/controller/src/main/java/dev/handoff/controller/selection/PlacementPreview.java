@@ -303,7 +303,7 @@ public final class PlacementPreview {
             .heartbeatOf(node)
             .filter(new ProbeBans(record.spec(), group)::mayExclude)
             .isPresent();
-    return scoreTermsExcludingNode(group.name(), node)
+    return scoreTermsThatBanNode(group.name(), node)
         .anyMatch(term ->
             switch (term) {
               case Term.Location location ->
@@ -322,13 +322,17 @@ public final class PlacementPreview {
    * node.
    */
   public boolean isExcludedOnlyByColocation(String group, String node) {
-    List<Term> terms = scoreTermsExcludingNode(group, node).toList();
+    List<Term> terms = scoreTermsThatBanNode(group, node).toList();
     return !terms.isEmpty()
         && terms.stream()
             .allMatch(term -> term instanceof Term.Follows || term instanceof Term.Pulled);
   }
 
-  private Stream<Term> scoreTermsExcludingNode(String group, String node) {
+  /**
+   * Returns the parts of a node's placement score that are -INFINITY, and so forbid the group to
+   * run on the node. Colocations among the group's own resources are left out.
+   */
+  private Stream<Term> scoreTermsThatBanNode(String group, String node) {
     Explanation explanation = explain(group);
     return explanation.members().stream()
         .flatMap(member -> member.nodes().stream())

@@ -29,7 +29,7 @@ public record ProbeBans(ClusterSpec spec, GroupSpec group) {
 
   /**
    * Returns whether the probe values in a heartbeat match a rule that bans the group from the
-   * heartbeat's node.
+   * heartbeat's node. The result is false while a restarted beacon has not yet run its probes.
    */
   boolean excludes(Beat beat) {
     return !beat.beacon().measuring()

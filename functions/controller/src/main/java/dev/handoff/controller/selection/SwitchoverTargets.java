@@ -90,10 +90,10 @@ record SwitchoverTargets(ClusterRecord record, ClusterLiveness liveness, Instant
     if (waiting.isEmpty()) {
       return preferred;
     }
-    // Try three ways to postpone the moves, and use the first that works. First, hold back the
-    // groups that have to wait. Next, hold back each moving group alone, because its move may be
-    // what forces another group to move. Finally, hold back all serving groups, because without
-    // stickiness, placement may move any other group instead to balance the load.
+    // Run placement again with some moves forbidden, and use the first attempt that helps. First,
+    // forbid the moves that have to wait. Next, forbid each move on its own, because one group's
+    // move can force another group to move. Finally, restrict all serving groups, because placement
+    // might otherwise balance the load by moving a different group.
     List<GroupSpec> leaving = groupsInterruptedBy(preferred);
     Stream<List<GroupSpec>> attempts =
         Stream.concat(

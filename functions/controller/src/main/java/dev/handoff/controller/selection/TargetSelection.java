@@ -169,8 +169,8 @@ public final class TargetSelection {
       case LivenessVerdict.Suspect suspect ->
           findOwnerRebootedCause(assignment, owner, suspect.beat());
       case LivenessVerdict.NeverHeard _, LivenessVerdict.Unreadable _ -> Optional.empty();
-      // An owner that is missing from the spec must have been terminated, because only a pool
-      // removes a node that still owns a group.
+      // Report the owner as terminated if it is no longer in the spec. An owner is removed from the
+      // spec only when its Auto Scaling instance has been terminated.
       case null -> Optional.of(new Cause.NodeTerminated(owner));
     };
   }
@@ -245,8 +245,9 @@ public final class TargetSelection {
                   constraint.until(),
                   constraint.undoCommand(),
                   constraint.requester()));
-      // Give an undo command that names no node, because the completed move becomes a preference
-      // for the new owner, and the command must clear that preference too.
+      // Leave the node out of the 'handoff clear' command, so that the command covers all nodes.
+      // When the move completes, this constraint becomes a preference for the new owner, and the
+      // command must still undo it.
       case AWAY ->
           Optional.of(
               new Cause.Operator(

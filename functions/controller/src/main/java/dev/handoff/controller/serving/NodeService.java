@@ -49,8 +49,9 @@ record NodeService(
     }
     String witness = usesPeerLink() ? peers.findFailsafeWitness(node()).orElse(null) : null;
     if (witness != null && reportedStatus.isServed()) {
-      // Report "unknown" instead of "served" if only a peer still hears the node. The peer link
-      // reports failed groups, but not the state of each service.
+      // Report "unknown" instead of "served" if the node can reach a peer but not the store. The
+      // peer knows that no group has failed on the node, but does not know the state of each
+      // service.
       return ServiceStatus.unknown(
               node(),
               "%s cannot reach the store; %s hears it, and it reports no failed group"

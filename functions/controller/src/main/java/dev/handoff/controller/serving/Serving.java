@@ -310,9 +310,9 @@ public final class Serving {
   private ServiceStatus statusAtAddress(Address address, GroupSpec group) {
     Assignment assignment = record.group(group.name());
     String owner = assignment.owner();
-    // Assume that the address points to the owner only if the move is over and the address is not
-    // inactive. For example, after a failover, the new owner may be allowed to run only the
-    // resources that precede the address. The address then still points to the dead node.
+    // Assume that the address points to the owner only if the move has finished and the owner is
+    // allowed to have the address. For example, after a failover, the new owner may run only a part
+    // of the group, while the address still points to the dead node.
     boolean pointsToOwner =
         assignment.phase().ordersStart()
             && !(assignment.phase() instanceof Phase.Moving)
@@ -413,8 +413,8 @@ public final class Serving {
    */
   private @Nullable Instant findStatusStartTime(GroupSpec group, ServiceStatus status) {
     Set<IncidentSubject> subjects = new HashSet<>(Set.of(new IncidentSubject.Cluster()));
-    // Ignore the group's own incident at the move limit. The limit opens an incident while the
-    // group is still served, so the incident's start is not the start of an outage.
+    // Ignore the group's incident if the group has reached its move limit. That incident can start
+    // while the group is still served, so it does not show when an outage started.
     if (!(record.group(group.name()).hold() instanceof Hold.MoveLimitReached)) {
       subjects.add(new IncidentSubject.Group(group.name()));
     }

@@ -28,8 +28,8 @@ record Takeovers(ClusterRecord record, PlacementPreview preview, Predicate<Strin
 
   Takeover assessFailover(GroupSpec group) {
     if (RequiredResources.of(group).size() < group.resources().size()) {
-      // Report neither candidates nor an obstacle if the spec stops a part of the group. Placement
-      // only checks where the whole group can run, so it would reject every node.
+      // Return an empty result if the spec stops a part of the group. Placement only checks where
+      // the whole group can run, so it would reject every node.
       return new Takeover(List.of(), Map.of(), List.of(), null);
     }
     String owner = record.group(group.name()).owner();
@@ -71,9 +71,9 @@ record Takeovers(ClusterRecord record, PlacementPreview preview, Predicate<Strin
     return Optional.ofNullable(describeFailoverObstacle(List.of(node)))
         .or(() ->
             findIneligibility(group, node)
-                // Ignore an exclusion that comes only from a colocation constraint, because no
-                // repair of the node would lift it. For example, two groups may have to run on
-                // different nodes.
+                // Do not report a node that is excluded only by a colocation constraint, because
+                // there is nothing to repair on the node. For example, two groups may have to run
+                // on different nodes.
                 .filter(_ ->
                     isOverdue.test(node) || !preview.isExcludedOnlyByColocation(group.name(), node))
                 .map(Barred::why)

@@ -107,7 +107,7 @@ public final class Conditions {
     }
     liveness
         .heartbeats()
-        .filter(beat -> !record.isIdleJoiningOrLeaving(beat.node()))
+        .filter(beat -> !record.isIdleWhileJoiningOrLeaving(beat.node()))
         .forEach(conditions::addWarningsFromHeartbeat);
     conditions.keepNeverPassedWarningsOpen();
     for (Probe probe : record.spec().probes()) {
@@ -156,7 +156,7 @@ public final class Conditions {
   private void addBackupWarnings(GroupSpec group) {
     for (NodeSpec node : record.spec().nodes()) {
       String name = node.name();
-      if (record.isIdleJoiningOrLeaving(name)
+      if (record.isIdleWhileJoiningOrLeaving(name)
           || Eligibility.isForbiddenBySpec(record, group, name)) {
         continue;
       }
@@ -172,11 +172,12 @@ public final class Conditions {
               name,
               finding.orElse(""));
       boolean awaitsPass = !isOwner && OutsideResult.awaitsPass(record, group, name);
-      // Do not warn during a handover. If the group is still leaving the node that failed the
-      // outside check, an alert about a mere backup would wrongly suggest that clients are served.
+      // Do not warn until the handover has finished. The group may still be leaving the failed
+      // node, and a warning that calls this node a backup would wrongly suggest that clients are
+      // served.
       boolean hasNoHandover = record.group(group.name()).phase().handoverUnderWay() == null;
-      // Do not blame the backup if the owner fails the outside check too, because the owner's own
-      // fault may be the reason why it cannot reach the backup.
+      // Do not blame the backup if the owner fails the outside check too. The owner runs the check
+      // against the backup, so the fault may be the owner's.
       boolean ownerFailsCheck =
           record
               .node(String.valueOf(record.group(group.name()).owner()))
@@ -220,16 +221,18 @@ public final class Conditions {
   }
 
   /**
-   * Adds {@code nodes-differ} if a probe that must have the same value on all nodes does not. A
-   * node without a value is treated as different, because, for example, the certificate that the
-   * probe reads may be missing there. The warning is also added if no node has a value, for example
-   * because the script is broken, since the probe then compares nothing.
+   * Adds {@code nodes-differ} if the nodes report different values for a probe that must be the
+   * same everywhere.
+   *
+   * <p>A missing value is treated as different. For example, the certificate that the probe reads
+   * may be missing on one node. The warning is also added if several nodes report and none has a
+   * value, because the probe's script may be broken.
    */
   private void warnIfProbeValuesDiffer(String probe, ClusterLiveness liveness) {
     List<Beat> measured =
         liveness
             .heartbeats()
-            .filter(beat -> !record.isIdleJoiningOrLeaving(beat.node()))
+            .filter(beat -> !record.isIdleWhileJoiningOrLeaving(beat.node()))
             .filter(beat ->
                 beat.attributes().containsKey(probe)
                     || (!beat.beacon().measuring()
@@ -404,10 +407,9 @@ public final class Conditions {
    */
   private void warnIfStuckOnFailedOwner(GroupSpec group, ClusterLiveness liveness, Instant now) {
     Assignment assignment = record.group(group.name());
-    String owner =
-        // Check the node that the addresses are moving to, because a group is not stuck on a node
-        // that it is already leaving.
-        assignment.destination();
+    // If the addresses are moving, check their destination. A group is not stuck on a node that
+    // it is already leaving.
+    String owner = assignment.destination();
     LivenessVerdict verdict = liveness.verdictOf(owner);
     if (owner == null || verdict == null) {
       return;
@@ -547,8 +549,8 @@ public final class Conditions {
     boolean down = report.state() == State.FAILED || report.state() == State.STOPPED;
     String failure = beat.neverPassedError(service).orElse(null);
     if (failure != null && record.unproven().findEntry(service).isPresent()) {
-      // Name the node only in the detail, which is not part of the warning's key. A typo in the
-      // spec that fails on every node then causes one alert instead of one per node.
+      // Put the node's name only in the warning's text, so that all nodes share one warning. A typo
+      // in the spec then causes one alert instead of one per node.
       found.add(
           Warning.of(
               WarningKind.NEVER_PASSED,
@@ -608,7 +610,7 @@ public final class Conditions {
     List<String> downLinks = new ArrayList<>();
     for (LivenessVerdict verdict : liveness.verdicts()) {
       if (verdict instanceof LivenessVerdict.Alive(Beat beat, String heardBy)
-          && !record.isIdleJoiningOrLeaving(beat.node())) {
+          && !record.isIdleWhileJoiningOrLeaving(beat.node())) {
         if (heardBy != null) {
           found.add(
               Warning.of(WarningKind.FAILSAFE, null, null, beat.node(), heardBy + " hears it"));

@@ -54,8 +54,8 @@ final class FailoverWarnings {
 
   private Optional<Warning> findCannotFailOverWarning(GroupSpec group) {
     Assignment assignment = record.group(group.name());
-    // During maintenance, or while the group is not running normally, only keep a warning that is
-    // already raised. Otherwise a failure of the last node would send an all-clear.
+    // Neither raise nor clear this warning during maintenance, or while the group is not running
+    // normally. Otherwise a failure of the last working node would send an all-clear.
     if (!(assignment.phase() instanceof Phase.Settled)
         || record.maintenance()
         || ActiveWarning.findRaised(record, WarningKind.FAILS_EVERYWHERE, group.name()).isPresent()

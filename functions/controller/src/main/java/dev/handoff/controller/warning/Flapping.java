@@ -124,8 +124,8 @@ public final class Flapping {
             forRepeatedFailovers(e.group());
         case ClusterEvent.HoldEnded e when isRepeatedMoveLimitHold(e.hold(), incident) ->
             forRepeatedFailovers(e.group());
-        // Do not suppress a recovery after a cleanup (fail-count 0), because its alert resolves the
-        // earlier alert that asked the operator for the cleanup.
+        // Always send the alert for a recovery after 'handoff cleanup', which resets the fail-count
+        // to 0. This alert resolves the earlier one that asked the operator for the cleanup.
         case ClusterEvent.ResourceRecovered e when e.failCount() > 0 ->
             new Problem(null, e.resource(), e.node(), e.resource() + " fails on " + e.node());
         default -> null;
@@ -144,9 +144,8 @@ public final class Flapping {
     }
 
     /**
-     * Returns whether the hold is the move limit, and the group has had more consecutive incidents
-     * than it takes to hit the limit once. The first hold is then still reported, and only later
-     * ones are suppressed.
+     * Returns whether a group has reached its move limit again in the same series of incidents. The
+     * first time has its own alert, and only the later alerts are suppressed.
      */
     private static boolean isRepeatedMoveLimitHold(Hold hold, Incident incident) {
       return hold instanceof Hold.MoveLimitReached limit && incident.times() > limit.moves() + 1;

@@ -44,8 +44,9 @@ public record OpenAlert(
    */
   public static List<OpenAlert> listOf(ClusterRecord record) {
     Hold hold = record.hold();
+    // Skip an AllUnreachable hold, because it would duplicate the all-unreachable alert that is
+    // added below.
     Stream<OpenAlert> holdAlert =
-        // Skip an AllUnreachable hold, because the all-unreachable page below already reports it.
         hold == null || hold instanceof Hold.AllUnreachable
             ? Stream.empty()
             : record.findOpenIncident(new IncidentSubject.Cluster()).stream()

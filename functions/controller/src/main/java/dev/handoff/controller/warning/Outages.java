@@ -216,8 +216,9 @@ record Outages(ClusterRecord record, Serving serving, ClusterLiveness liveness) 
     if (status.outage() == ServiceStatus.Outage.INTENDED) {
       return Optional.empty();
     }
-    // Treat the group as down while a newly added service is not allowed to start, so that a long
-    // wait pages. The status ignores this service, because it usually starts within seconds.
+    // Treat the group as down while a newly added service is not allowed to start, so that the
+    // operator is paged if the wait lasts. The group's status does not show this wait, because it
+    // usually ends within seconds.
     if (status.isServed() || isServedAccordingToOwner(group, status)) {
       return assignment.awaitingInspection().stream()
           .map(service -> service + " has not started, because it may still run on another node")

@@ -37,9 +37,9 @@ public final class Pages {
   static ClusterRecord raiseWarning(
       ClusterRecord record, Warning warning, Duration lasted, Instant now) {
     Optional<Page> openPage = findOpenPage(record, warning);
-    // Close the old page and send a new one if the group appeared to be served in between, and only
-    // a disputed outside check kept the page open. The operator has probably fixed the first
-    // outage, and must be paged again for this one.
+    // Page the operator again if the group seemed to have recovered since the last page, because
+    // this is probably a new outage. The last page stayed open only because a possibly faulty node
+    // still reported a failed outside check.
     if (openPage.filter(page -> hasSeemedServedLongEnough(page, now)).isPresent()) {
       return raiseWarning(
           closePageWithoutRecovery(record, openPage.get(), "a new outage has begun", now),
@@ -90,8 +90,8 @@ public final class Pages {
   }
 
   /**
-   * Closes all open pages of a cluster whose record is being deleted, because no later evaluation
-   * could resolve them.
+   * Closes all open pages of a cluster whose record is being deleted or replaced, because no later
+   * evaluation could resolve them.
    */
   public static ClusterRecord closeAll(ClusterRecord record, String reason, Instant now) {
     ClusterRecord next = record;
@@ -125,9 +125,11 @@ public final class Pages {
   }
 
   /**
-   * Returns since when the group has appeared to be served apart from a disputed outside check, or
-   * null if it does not appear so. A time that is at least {@link #MIN_RECOVERY_TIME} ago is kept
-   * even during a new outage, so that {@link #raiseWarning} sends a new page.
+   * Returns the time since which the group has seemed to be served, although a possibly faulty node
+   * reports a failed outside check. Returns null if the group is not in that state.
+   *
+   * <p>Once the time is {@link #MIN_RECOVERY_TIME} old, it is returned even during a new outage, so
+   * that {@link #raiseWarning} sends a new page.
    */
   private static @Nullable Instant disputedRecoveryStart(
       Page page, String group, Outages outages, Instant now) {

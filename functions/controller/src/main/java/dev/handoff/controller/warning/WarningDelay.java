@@ -92,7 +92,7 @@ record WarningDelay(ClusterRecord record, ClusterLiveness liveness, Instant now)
   private boolean operatorKnowsNodeIsIneligible(GroupSpec group, String node) {
     Beat beat = liveness.heartbeatOf(node).orElse(null);
     if (beat == null
-        || record.isIdleJoiningOrLeaving(node)
+        || record.isIdleWhileJoiningOrLeaving(node)
         || record.warnings().stream()
             .map(ActiveWarning::warning)
             // Ignore cannot-restart and flapping, because a node with these warnings may still be

@@ -32,8 +32,8 @@ import org.jspecify.annotations.Nullable;
 public final class AddressDriver implements ServiceDriver {
 
   /**
-   * The maximum time that starting an address waits for the network interface to get a DHCP lease.
-   * It is shorter than the loop's timeout for restoring an address.
+   * The maximum time to wait for the network interface to get a DHCP lease before a floating IP is
+   * added. It is shorter than the beacon's timeout for restoring a removed address.
    */
   private static final Duration DHCP_LEASE_TIMEOUT = Duration.ofSeconds(6);
 
@@ -292,8 +292,9 @@ public final class AddressDriver implements ServiceDriver {
    * May enable {@code promote_secondaries} to make the removal safe.
    */
   static @Nullable String removalBlocker(Nic nic, InetAddress address) {
-    // Always allow removing a loopback or IPv6 address. The floating IP is often a node's only IPv6
-    // address, and Linux does not remove other IPv6 addresses along with it.
+    // Always allow removing an IPv6 address, or an address on the loopback interface. It is normal
+    // for the floating IP to be a node's only IPv6 address, and Linux removes no other IPv6 address
+    // with it.
     if (nic.loopback() || address instanceof Inet6Address) {
       return null;
     }

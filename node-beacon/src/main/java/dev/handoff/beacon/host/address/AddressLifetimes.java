@@ -92,8 +92,8 @@ public final class AddressLifetimes {
             ? Rtnetlink.FOREVER
             : (action.untilNanos() - clock.getAsLong()) / SECOND_NANOS;
     for (Rtnetlink.Entry entry : Lingering.kernelEntriesFor(address)) {
-      // Do not renew an address that is only lingering before its removal. The address may have
-      // been stopped while this renewal waited in the queue.
+      // Do not extend the lifetime of an address that is about to be removed after a move. The
+      // address may have moved while this renewal waited in the queue.
       if (remainingSeconds >= 1 && !Lingering.isLingering(entry)) {
         Rtnetlink.setLifetime(entry, new Rtnetlink.Lifetime(remainingSeconds, remainingSeconds));
       }

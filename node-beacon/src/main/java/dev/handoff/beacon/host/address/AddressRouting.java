@@ -251,8 +251,8 @@ final class AddressRouting {
         update();
       }
     } catch (IOException _) {
-      // Stop listening if the netlink socket fails. Rules and routes are still updated whenever an
-      // address is added.
+      // Stop listening if the kernel's events cannot be read at all. Rules and routes are still
+      // updated whenever an address is added.
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     }

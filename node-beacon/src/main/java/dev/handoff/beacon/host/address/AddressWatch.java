@@ -59,8 +59,8 @@ final class AddressWatch {
         removals.awaitChange();
       }
     } catch (IOException _) {
-      // Stop listening if the netlink socket fails. The address monitors still detect a removal
-      // within a few seconds.
+      // Give up if this thread cannot listen to the kernel's events. The address monitors still
+      // detect a removal within a few seconds.
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }

@@ -116,9 +116,10 @@ public final class Connections {
       if (round == 0) {
         removeAddress.run();
       }
-      // In every second round, send empty ACKs instead of resets. A client that has missed data
-      // rejects the reset and replies with a challenge ACK. A firewall that admits only SYNs drops
-      // that reply, but admits the reply to an ACK that went out through the firewall.
+      // Alternate between resets and empty ACKs, because a reset alone may not close the
+      // connection. If a client has missed data, it rejects the reset and replies with a challenge
+      // ACK. A stateful firewall may drop that reply. The firewall does accept the reply to an
+      // outgoing ACK.
       boolean sendsEmptyAcks = round % 2 == 1;
       forwardSegmentsToNewOwner(
           action,
@@ -169,8 +170,8 @@ public final class Connections {
         && LocalIps.findFloatingLocalIp(action.address()).isPresent()) {
       return _ -> true;
     }
-    // Select only the ports on which the group's units listen. The moved address pointed to the
-    // node's own IP, which also carries SSH sessions, connections to backends and other services.
+    // Select only the ports on which the group's systemd units listen. A public IP may point to the
+    // node's own private IP, whose other connections, such as SSH sessions, must stay open.
     Set<Long> inodes = unitSockets.socketInodes(action.units(), task);
     Map<Integer, Boolean> isOursByPort =
         sockets.listeners(listener -> isListeningOnAddress(local, listener)).stream()

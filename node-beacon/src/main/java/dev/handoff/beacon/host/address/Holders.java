@@ -57,9 +57,9 @@ final class Holders {
     String recordedName = RECORDED_INTERFACES.get(address);
     return nics.stream()
         .filter(nic -> nic.hasAddress(address))
-        // Accept an interface that is down only if it was recorded for the address, or has another
-        // address in the same subnet. The subnet test is needed because a restarted beacon has not
-        // recorded any interface yet.
+        // Ignore an interface that is down, unless the address belongs there. The address belongs
+        // there if this beacon has recorded that interface for it. A restarted beacon has no
+        // records, so a matching subnet is also enough.
         .filter(nic ->
             nic.up() || nic.name().equals(recordedName) || nic.longestMatchingPrefix(address) > 0)
         .sorted(Comparator.comparing(nic -> !nic.name().equals(recordedName)))

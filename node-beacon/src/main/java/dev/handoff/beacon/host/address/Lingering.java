@@ -36,8 +36,8 @@ final class Lingering {
   }
 
   static boolean isLingering(Rtnetlink.Entry entry) {
-    // Require a valid lifetime above zero. In the last second of its lease, an active address also
-    // has a preferred lifetime of zero, and must still be treated as running.
+    // Require a valid lifetime above zero, to exclude an address that is still in use. In the last
+    // second of its lease, both lifetimes of that address are zero.
     Lifetime remaining = entry.lifetime();
     return remaining.preferredSeconds() == 0
         && remaining.validSeconds() > 0

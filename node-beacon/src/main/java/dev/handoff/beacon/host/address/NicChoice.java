@@ -54,8 +54,8 @@ record NicChoice(@Nullable String configuredInterface, @Nullable LocalAddresses 
         try {
           found = findInterfaceInCloudMetadata(cloud, address, nics);
         } catch (IOException _) {
-          // Only count the failure. The metadata request has its own timeout, and if the failure
-          // also leaves the beacon without credentials, the failing heartbeats reveal that.
+          // Count the failed metadata request and continue. After MAX_METADATA_FAILURES failures,
+          // the loop guesses the interface by its subnet instead.
           failures++;
         }
       } else {
@@ -114,9 +114,9 @@ record NicChoice(@Nullable String configuredInterface, @Nullable LocalAddresses 
 
   private Optional<Nic> guessInterfaceBySubnet(InetAddress address, List<Nic> nics)
       throws IOException {
-    // Prefer the interface that last had the address to the default route's interface. If a
-    // secondary interface loses its DHCP lease, no subnet matches any more. On the default route's
-    // interface, the address would then pass its monitor but receive no traffic.
+    // Prefer the interface that last had the address. Use the default route's interface only as a
+    // fallback. Otherwise, if a secondary interface lost its DHCP lease, the address would be added
+    // to the wrong interface. There it would pass its monitor but receive no traffic.
     String preferredName =
         configuredInterface == null ? Holders.recordedInterfaceName(address) : configuredInterface;
     return Nic.findBestForAddress(

@@ -22,8 +22,8 @@ import org.slf4j.Logger;
 
 /**
  * Sends clients the TCP resets and empty ACKs that the previous owner of an address forwards over
- * the peer link. The source is always an address that this node has just taken over, so a peer
- * cannot make this node send anything else.
+ * the peer link. A peer can request only these two kinds of segment, and only for an address that
+ * this node has just taken over.
  *
  * <p>A dedicated thread sends at a limited rate, and excess datagrams are dropped. A flood
  * therefore neither reaches the beacon's loop nor exhausts memory.
@@ -126,9 +126,8 @@ public final class ResetRelay {
     try (TcpSockets sockets = TcpSockets.open()) {
       for (TcpSegment segment : segments) {
         InetAddress client = segment.destination().getAddress();
-        // Send only to remote clients of the same IP family, and never to an existing connection of
-        // this node, because a client that already got its reset may have reconnected from the same
-        // port.
+        // Send only to remote clients of the same IP family. Skip a connection that is open on this
+        // node, because the client may already have reconnected from the same port.
         if (client.getClass() == source.getClass()
             && isRoutableUnicast(client)
             && !ownAddresses.contains(client)

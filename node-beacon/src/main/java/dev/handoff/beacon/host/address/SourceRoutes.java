@@ -68,9 +68,9 @@ final class SourceRoutes {
    * @param rules the output of {@code ip -4 rule show}
    */
   static List<Route> desiredRoutes(List<Route> foreignRoutes, String rules, Source source) {
-    // Find the prefix lengths that suppress_prefixlength rules hide, because a hidden default route
-    // must not be split into two halves. The rule would not hide the halves, so they would bypass
-    // wg-quick's tunnel, or divert a secondary interface's replies from nm-cloud-setup's tables.
+    // Find the prefix lengths that suppress_prefixlength rules hide. A hidden default route must
+    // not be split into two /1 routes, because the rule would not hide those routes. Traffic would
+    // then bypass the tunnel of wg-quick, or the routing tables of nm-cloud-setup.
     List<Integer> suppressedPrefixLengths =
         SUPPRESS_PREFIX_RULE
             .matcher(rules)

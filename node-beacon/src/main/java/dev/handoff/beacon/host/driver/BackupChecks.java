@@ -123,8 +123,8 @@ public final class BackupChecks {
    * allowed or the service has none.
    *
    * <p>A refused check is skipped, because the refusal does not show that the service is broken. A
-   * missing program does, so this method returns null for it, and {@link #findStartObstacle}
-   * reports it.
+   * check whose program is missing is not skipped: this method returns null, and {@link
+   * #findStartObstacle} reports the missing program.
    */
   public @Nullable String skipReason(Service service) {
     List<String> command = service.backupCheck();

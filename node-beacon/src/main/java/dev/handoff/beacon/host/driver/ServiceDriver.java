@@ -15,7 +15,8 @@ import org.jspecify.annotations.Nullable;
 public interface ServiceDriver {
 
   /**
-   * Finds out whether the service runs, without changing anything.
+   * Finds out whether the service runs, without starting or stopping it. A driver may also start
+   * watching a running service, or clean up after a service that has exited.
    *
    * @throws InterruptedException if the thread is interrupted while it waits for a program
    */

@@ -80,9 +80,9 @@ public final class Programs {
   }
 
   /**
-   * Returns the command with its program replaced by the checked, absolute path. Every command
-   * passes through here just before it runs. If a bare name were kept, a second path search could
-   * find a file that was not checked.
+   * Returns the command with its program replaced by the checked, absolute path. Every command from
+   * a spec passes through here just before it runs. If a bare name were kept, a second path search
+   * could find a file that was not checked.
    *
    * @param directory the directory against which a relative path is resolved, or null for the root
    *     directory

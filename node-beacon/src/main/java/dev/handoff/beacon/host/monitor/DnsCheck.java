@@ -69,9 +69,9 @@ final class DnsCheck {
       throws IOException {
     byte[] wire = query.toWire();
     Message response = new Message(MonitorRun.exchangeDatagram(server, wire, timeout, task));
-    // Retry over TCP only if the reply really is a truncated response to our query. The label
-    // lengths in a query can encode line breaks, which must not reach the TCP port of a non-DNS
-    // server whose reply merely happens to have the truncation bit set.
+    // Retry over TCP only if the reply is a truncated DNS response to our query. The truncation bit
+    // alone is not enough, because the reply of a non-DNS server may have that bit set by chance. A
+    // query can contain line breaks, so it is unsafe to send to that server's TCP port.
     if (!isResponseToQuery(query, response) || !response.getHeader().getFlag(Flags.TC)) {
       return response;
     }

@@ -40,8 +40,8 @@ public final class MonitorRun {
   private MonitorRun() {}
 
   /**
-   * Checks that the server accepts a TCP connection and, if the check expects a greeting, sends
-   * that greeting.
+   * Checks that the server accepts a TCP connection. If the check expects a greeting, the server
+   * must also send that greeting.
    */
   static TaskResult checkTcp(Check.Tcp check, Duration timeout, Task task) {
     return checkTcp(check, timeout, task, NameLookup.SYSTEM);
@@ -100,9 +100,9 @@ public final class MonitorRun {
             socket.connect(
                 new InetSocketAddress(address, check.port()), toTimeoutMillis(connectTimeout));
           } catch (SocketException e) {
-            // Treat a reset as success, because the server did answer: a closed port is reported as
-            // "refused" instead. If this thread is paused long enough for the handshake to
-            // complete, the server may accept the connection and then reset it.
+            // Treat a reset as success, because the server accepted the connection before resetting
+            // it. A closed port gives "Connection refused" instead. A reset can occur if this
+            // thread is paused long enough for the handshake to complete.
             if (!messageContains(e, "Connection reset") && !messageContains(e, "Broken pipe")) {
               throw e;
             }

@@ -32,8 +32,8 @@ public final class OcfDriver implements ServiceDriver {
   private final Allowed allowList;
 
   /**
-   * The names of the services whose agent reported "not installed" at the last start. These
-   * services never ran, so there is nothing to stop.
+   * The names of the services whose start failed because the agent reported "not installed". These
+   * services never ran, so their next stop accepts "not installed" as proof that they are stopped.
    */
   private final Set<String> notInstalledServices = ConcurrentHashMap.newKeySet();
 

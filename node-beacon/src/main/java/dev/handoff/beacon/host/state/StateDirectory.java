@@ -57,7 +57,10 @@ public final class StateDirectory implements AutoCloseable {
   private final Path root;
   private final String identity;
 
-  /** The channel that holds the directory's lock, or null if the directory was opened read-only. */
+  /**
+   * The channel that holds the directory's lock, or null if the directory was opened with {@link
+   * #openReadOnly}.
+   */
   private final @Nullable FileChannel lockFile;
 
   /**
@@ -264,9 +267,9 @@ public final class StateDirectory implements AutoCloseable {
     try {
       Files.writeString(startCommandPidFile(service), pid.toPidFileText());
     } catch (IOException _) {
-      // Let the start continue without the file. If the beacon restarts before the start command
-      // finishes, the new beacon cannot wait for the command, and finds the service only when it
-      // rechecks stopped services.
+      // Let the start continue without the pid file. If the beacon restarts during the start, the
+      // new beacon cannot wait for the start command. A later recheck still finds the running
+      // service.
     }
   }
 
@@ -275,8 +278,8 @@ public final class StateDirectory implements AutoCloseable {
    * process has usually exited.
    */
   public Optional<SupervisedPid> findStartCommandPid(String service) {
-    // Ignore a pid without a start time, which is saved if the command exited immediately. Any
-    // later process with the same pid would be mistaken for the command.
+    // Ignore a pid whose start time is unknown, because a later process with the same pid could be
+    // mistaken for the command. The start time is unknown if the command exited immediately.
     return Optional.ofNullable(readFileOrNullOnError(startCommandPidFile(service)))
         .flatMap(SupervisedPid::parse)
         .filter(pid -> pid.startedTicks() != 0);

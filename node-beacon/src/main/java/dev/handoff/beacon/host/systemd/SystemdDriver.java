@@ -462,9 +462,8 @@ public final class SystemdDriver implements ServiceDriver {
       throws InterruptedException {
     UnitProperties unit = systemctl.show(unitName(service), task).unit();
     RunningUnit thisUnit = runningUnits.get(service.name());
-    // Excuse a stop caused by BindsTo= only for the duration of the stop timeout. Otherwise, if the
-    // failure of the unit that it is bound to triggers no restart, this unit would stay down
-    // without being reported as failed.
+    // Ignore a stop caused by BindsTo= only until the stop timeout has passed. Otherwise, if
+    // nothing restarted the units, this unit would stay down and never be reported as failed.
     boolean justStopped =
         unit.property("Result").equals("success")
             && thisUnit != null
@@ -539,9 +538,10 @@ public final class SystemdDriver implements ServiceDriver {
   }
 
   /**
-   * Returns the unit's current properties for a {@link UnitWatch}, or null if the watch should ask
-   * again because the unit is down for an intentional restart or the query was interrupted. Also
-   * runs {@code reportDown} if the unit has crashed and systemd is already restarting it.
+   * Returns the unit's current properties for a {@link UnitWatch}. Returns null if the unit is down
+   * for an intentional restart, or if the query was interrupted. The watch then asks again.
+   *
+   * <p>Also runs {@code reportDown} if the unit has crashed and systemd is already restarting it.
    */
   private @Nullable UnitProperties queryUnitStateForWatch(Service service, Runnable reportDown) {
     try {

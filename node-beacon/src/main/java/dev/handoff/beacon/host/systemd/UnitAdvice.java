@@ -71,8 +71,9 @@ final class UnitAdvice {
   }
 
   /**
-   * Returns a warning if a crash would go undetected because the unit has no main process and the
-   * service has no additional monitor, or an empty string otherwise.
+   * Returns a warning if a crash would go undetected, or an empty string otherwise. A crash goes
+   * undetected if the unit stays active without a main process, and the service's monitors check
+   * only the unit's state.
    */
   private static String undetectableCrashWarning(Service service, UnitProperties unit) {
     boolean staysActive =

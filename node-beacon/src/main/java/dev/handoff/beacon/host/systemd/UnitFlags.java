@@ -12,7 +12,8 @@ import java.util.Set;
  * communicate without a reload of systemd:
  *
  * <ul>
- *   <li>{@code no-start/UNIT}: while it exists, systemd skips every start of the unit;
+ *   <li>{@code no-start/UNIT}: while it exists, systemd skips every start of the unit, provided
+ *       that the unit is exclusive;
  *   <li>{@code failed/UNIT}: systemd creates it when a run of the unit ends with a failure.
  * </ul>
  *

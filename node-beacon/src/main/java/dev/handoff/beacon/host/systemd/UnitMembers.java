@@ -54,8 +54,9 @@ final class UnitMembers {
           continue;
         }
         UnitProperties member = systemctl.show(name, task).unit();
-        // Skip a triggered unit that the spec names itself. Always include a PartOf= unit, because
-        // systemd stops it together with its parent even if the spec names it.
+        // Skip a triggered unit that is listed in the spec, because the beacon handles that unit as
+        // a separate service. Always include a PartOf= unit, because systemd stops it together with
+        // its parent in any case.
         if (unit.parts().contains(name) || Collections.disjoint(member.names(), specUnits)) {
           members.put(name, member);
           toVisit.add(member);
@@ -68,9 +69,8 @@ final class UnitMembers {
   private List<String> findTriggeredUnits(UnitProperties unit, Task task)
       throws InterruptedException {
     String name = unit.property("Id");
-    // Find a socket's per-connection service instances by their instance names, which start with
-    // the connection number. After a daemon-reload, the socket no longer lists these instances,
-    // although they keep running.
+    // A socket with Accept=yes starts one service instance for each connection. Find the instances
+    // by name (NAME@NUMBER...), because the socket no longer lists them after a daemon-reload.
     if (unit.property("Accept").equals("yes")) {
       return systemctl.listUnits(name.replaceFirst("(@.*)?\\.socket$", "@[0-9]*.service"), task);
     }

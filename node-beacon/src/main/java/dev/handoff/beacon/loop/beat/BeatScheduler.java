@@ -138,8 +138,8 @@ public final class BeatScheduler {
   }
 
   /**
-   * Returns the time at which the next heartbeat is due, or at which the heartbeat in flight times
-   * out.
+   * Returns the time at which the next heartbeat is due. If a heartbeat is in flight, returns the
+   * time at which it must be resent or times out.
    */
   public long nextWakeNanos(boolean urgent) {
     if (inFlightSequence != 0) {
@@ -195,14 +195,15 @@ public final class BeatScheduler {
    */
   public boolean consumeControllerTrigger(UrgentContent content, long nowNanos) {
     boolean changed = isUrgent(content);
-    // While a peer is unreachable, restart the reminder schedule only if new orders are expected,
-    // because the unreachable peer causes an urgent heartbeat after each timeout anyway.
+    // Repeat the report of a change, in case the controller misses it. Skip the repeats if a peer
+    // is unreachable and no new orders are expected. An unreachable peer makes this node invoke the
+    // controller after every heartbeat timeout anyway.
     boolean needsAnswer =
         changed
             && (content.unreachablePeers().isEmpty()
                 || content.expectsOrdersAfter(lastReportedContent));
-    // Also invoke the controller after failed heartbeats, because the store's outage may have made
-    // an evaluation fail or lost a reminder.
+    // Also invoke the controller if the previous heartbeat failed. While the store was down, a run
+    // of the controller may have failed, or may never have been triggered.
     if (needsAnswer || isFailing()) {
       reminders.recordChangeSent(nowNanos);
     } else if (changed || nowNanos >= reminders.dueNanos()) {

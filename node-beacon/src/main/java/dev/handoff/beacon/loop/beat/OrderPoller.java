@@ -43,9 +43,11 @@ public final class OrderPoller {
   private static final long MIN_BUSY_DELAY_NANOS = Duration.ofMillis(100).toNanos();
 
   /**
-   * How long frequent polling continues while the orders show unfinished work but do not change.
-   * This is as long as a cloud API call may take. After that, a stuck handover causes only reminder
-   * heartbeats.
+   * How long the beacon polls frequently for new orders during a handover or other unfinished work
+   * of the controller. The period restarts each time the orders change.
+   *
+   * <p>The value allows for one slow cloud API call. Without this limit, a stuck handover would
+   * cause frequent reads of the store forever.
    */
   public static final Duration BUSY_PERIOD = Duration.ofSeconds(15);
 

@@ -73,8 +73,9 @@ public final class AddressLeases {
     addresses = found;
     leaseLengthNanos = selfFencing.addressLeaseTime(timeout).map(Nanos::of).orElse(Nanos.NEVER);
     long shortestNanos = Nanos.of(selfFencing.after().plus(SelfFencing.KERNEL_EXPIRY_MARGIN));
-    // Renew a lease only after half of its spare time is used up. This saves kernel calls, and
-    // still leaves time to restart a dead beacon before the address expires.
+    // Renew an address's lease only after half of its spare time has passed. The spare time is the
+    // lease's length beyond the required minimum. Waiting saves kernel calls, and the other half
+    // leaves time to restart a dead beacon before the address expires.
     minExtensionNanos = Math.max(0, leaseLengthNanos - shortestNanos) / 2;
   }
 

@@ -154,7 +154,8 @@ public final class SelfFencingGuard {
   }
 
   /**
-   * Allows self-fenced groups to start again if the current orders confirm them.
+   * Allows self-fenced groups to start again if the current orders confirm them. Also ends a
+   * {@linkplain #suspend suspension} of self-fencing.
    *
    * @param sentAtNanos the send time of the heartbeat whose reply brought the orders
    */
@@ -341,9 +342,9 @@ public final class SelfFencingGuard {
     for (ServiceMachine machine : registry.allServices()) {
       boolean isInSavedLease =
           savedLease != null && savedLease.running().contains(machine.spec().name());
-      // Keep a service under the lease until the store has acknowledged the plan that exempts it.
-      // For example, if the node is cut off before it can report a maintenance plan, the controller
-      // still relies on the lease to stop the service after the maintenance.
+      // If a new plan exempts a service from self-fencing, as maintenance mode does, wait until the
+      // store has acknowledged a heartbeat with that plan. Until then, the controller still relies
+      // on the lease's expiry to stop the service.
       boolean isCoveredByLease =
           registry.exclusiveServices().contains(machine)
               || (isInSavedLease && !lease.isPlanReported());

@@ -90,7 +90,7 @@ public final class AcceptedOrders {
   }
 
   /**
-   * Drops all orders, because the cluster is destroyed.
+   * Drops all orders, because the cluster was destroyed or no longer has this node.
    *
    * @return whether the node had any orders
    */

@@ -78,10 +78,9 @@ public final class PlanKeeper {
               .formatted(plan.node(), plan.cluster(), self.node(), self.cluster()));
       return false;
     }
-    // Ignore a plan version that the orders do not name, because a slow fetch or a paused
-    // controller can deliver an outdated plan. The controller may already rely on the node having
-    // the newer plan. Also, a plan from before a maintenance would stop the groups that the orders
-    // no longer name.
+    // Accept only the plan version that the orders require. A slow fetch or a paused controller can
+    // deliver an old plan after the controller has started to rely on a newer one. An old plan
+    // could also undo maintenance mode, and so stop running groups.
     boolean isWrongVersion =
         currentPlan != null && requiredVersion != null && !plan.version().equals(requiredVersion);
     if (plan.version().equals(version()) || isWrongVersion) {

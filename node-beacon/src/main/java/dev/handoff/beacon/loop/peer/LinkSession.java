@@ -28,15 +28,16 @@ final class LinkSession {
   private State state = State.DOWN;
 
   /**
-   * The send time of this node's newest datagram that the peer has echoed with a promise not to
-   * allow a takeover for one heartbeat timeout.
+   * The send time of this node's newest datagram that the peer has answered with a promise. The
+   * peer promises that it will not let this node's services start elsewhere for one heartbeat
+   * timeout.
    */
   private long promiseReceivedNanos;
 
   /**
-   * The start time of this node's newest promise not to allow a takeover from the peer. It is
-   * initially the session's creation time, because a previous beacon process may just have made a
-   * promise.
+   * The start time of this node's newest promise not to let the peer's services start elsewhere. It
+   * is initially the session's creation time, because a previous beacon process may just have made
+   * a promise.
    */
   private long promiseGivenNanos;
 
@@ -85,9 +86,9 @@ final class LinkSession {
     }
     BeatId lostBeat = updatedPeer.lost();
     if (lostBeat != null && !lostBeat.equals(peer.lost())) {
-      // Count the lost peer's lease from when its last heartbeat was known to be in the store, not
-      // from when the peer announced it. If the write was delayed, a newer heartbeat may have
-      // renewed the peer's lease before the old write landed.
+      // Count the lost peer's lease from when this node knew that the peer's last heartbeat was in
+      // the store. The heartbeat's send time could be too early: if its write was delayed, a newer
+      // heartbeat may have renewed the lease meanwhile.
       lostBeatKnownNanos =
           Math.min(
               lostBeat.equals(lastAnnouncedBeat()) && lastReceived.stored()
@@ -120,8 +121,9 @@ final class LinkSession {
   }
 
   /**
-   * Returns the next datagram for the peer. Unless the controller has declared the peer lost, the
-   * datagram promises not to allow a takeover from the peer for one heartbeat timeout.
+   * Returns the next datagram for the peer. The datagram promises not to let the peer's services
+   * start elsewhere for one heartbeat timeout. It makes no promise if the controller has declared
+   * the peer lost.
    */
   LinkMessage prepareNextMessage(
       long beatSequence, boolean isBeatStored, long nudgeCount, Mode mode, long nowNanos) {
@@ -192,8 +194,8 @@ final class LinkSession {
   }
 
   /**
-   * Returns whether the link is up, and the peer's newest datagram promised not to allow a takeover
-   * from this node.
+   * Returns whether the link is up, and the peer's newest datagram promised not to let this node's
+   * services start elsewhere.
    */
   boolean isPromising() {
     return state.isUp() && lastReceived.promise();

@@ -197,12 +197,13 @@ public final class PeerLink {
   }
 
   /**
-   * Returns the send time of the newest datagram that every peer has echoed with a promise not to
-   * allow a takeover, or zero if there is no such datagram. The node's lease can be renewed from
-   * that time.
+   * Returns the time from which the peers allow this node to renew its lease, or zero if they do
+   * not. This is the send time of the newest datagram that every peer has answered with a promise
+   * not to let this node's services start elsewhere.
    *
-   * @param storedReport this node's link report as the store has it. Any peer in that report could
-   *     allow a takeover, so the result is zero unless each of them has a session here
+   * @param storedReport this node's link report as the store has it. The result is zero unless
+   *     every peer in that report has a session here, because any of them could let the services
+   *     start elsewhere
    */
   public long promisedByAllPeersNanos(@Nullable LinkReport storedReport) {
     if (storedReport == null || storedReport.peers().isEmpty()) {

@@ -220,8 +220,9 @@ public final class FailureTracker {
   }
 
   /**
-   * Returns whether a failed service may be left running for now, because it is unmanaged or its
-   * restart is not due yet.
+   * Returns whether a failed service may be left running for now. An unmanaged service always may.
+   * A managed service may run until its restart is due, but only if the node retries beyond {@code
+   * migration-threshold} and no {@code on-fail} action is in force.
    */
   boolean mayRunUntilRestart(long nowNanos) {
     return !managed
@@ -285,10 +286,10 @@ public final class FailureTracker {
     problem = detail;
     awaitsRestart = true;
     backoff.recordFailure(nowNanos, ranForNanos);
-    // Delay the restart when the threshold is first reached, because the group is about to move and
-    // the service would have to stop again. Do not delay a service that the move need not stop,
-    // such as a proxy that runs everywhere: it may recover before the address has moved, or no node
-    // may take over.
+    // Delay the restart if the service has just reached its migration-threshold. The group is about
+    // to move, so the service would only have to stop again. Skip the delay if the move need not
+    // stop any restarted program. For example, a proxy that runs on every node may recover before
+    // the address has moved, or there may be no node to move to.
     if (retriesBeyondThreshold && isAtThreshold() && !wasAtThreshold && !canRestartDuringMove) {
       backoff.postponeRestart(nowNanos, HANDOVER_WAIT);
     }

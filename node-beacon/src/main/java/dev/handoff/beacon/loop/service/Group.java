@@ -89,8 +89,8 @@ public final class Group {
      */
     UNCONFIRMED,
     /**
-     * Self-fencing is enabled, so a service stops even if a service that depends on it has failed
-     * to stop. An unclean stop is better than running on two nodes.
+     * Self-fencing is enabled. On a backup, a service then stops even if a service that depends on
+     * it has failed to stop. An unclean stop is better than running on two nodes.
      */
     SELF_FENCING,
     /**
@@ -197,8 +197,8 @@ public final class Group {
     }
     boolean shouldRun = shouldRun(member);
     if (shouldRun && member.isStuck()) {
-      // Count the failed stop as a failed restart if this service or one of its dependencies has
-      // failed, because the restart cannot continue until this service stops.
+      // This service should run, but its stop has failed. If the stop was part of a restart of this
+      // service or of a dependency, record a failed restart, because the restart cannot continue.
       FailureTracker failures = member.failures();
       if (failures.awaitsRestart() || isAnyDependencyUnavailable(memberIndex)) {
         failures.recordFailedRestart(
@@ -235,11 +235,10 @@ public final class Group {
   }
 
   private boolean dependentsAllowStart(int memberIndex) {
-    // Do not wait for the dependents to stop while the group is left alone, as before the
-    // controller's first decision, because nothing stops them then. Otherwise a service that runs
-    // everywhere could never start, and the node could not become the owner of the services that it
-    // already runs.
-    return members.get(memberIndex).isRemoved()
+    // Do not wait for the dependents to stop if the target is LEFT_ALONE, because nothing will stop
+    // them. That is the case before the controller first chooses an owner, for example. Waiting
+    // would block a service with 'runs: everywhere', and the node could never become the owner.
+    return members.get(memberIndex).isAddressMissing()
         || Health.isExternal(members.get(memberIndex).spec())
         || target() == TargetState.LEFT_ALONE
         || areDependentsDown(memberIndex);
@@ -342,9 +341,8 @@ public final class Group {
   }
 
   /**
-   * Returns whether one service of the group depends on another. No service depends on a newly
-   * added service that has only failed, because the later services ran without it before it was
-   * added.
+   * Returns whether one service of the group depends on another. A newly added service that has
+   * failed and never worked has no dependents, because the other services ran without it before.
    */
   private boolean dependsOn(int dependentIndex, int dependencyIndex) {
     ServiceMachine dependency = members.get(dependencyIndex);

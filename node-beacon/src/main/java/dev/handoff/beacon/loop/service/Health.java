@@ -26,8 +26,8 @@ final class Health {
   private final FailureTracker failures;
 
   /**
-   * A description of how the process exited, if the beacon did not react with a stop or restart.
-   * Null if there is no such exit.
+   * A description of how the service's process exited, or null if it has not exited or the beacon
+   * has reacted with a stop or restart.
    */
   private @Nullable String exitDetail;
 

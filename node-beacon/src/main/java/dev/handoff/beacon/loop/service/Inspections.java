@@ -67,8 +67,9 @@ final class Inspections {
     }
     if (phase instanceof Phase.Stopped) {
       if (finding instanceof InspectionResult.IsStopped) {
-        // Clear the problem of a stopped unmanaged service, so that it is reported as stopped
-        // instead of failed, because the beacon will not retry its start.
+        // If the stopped service is unmanaged, apply the result, which clears its last error. The
+        // beacon will not retry the start, so the service should be reported as stopped, not
+        // failed.
         return health.failures().isManaged()
             ? phase
             : applyInspectionResult(task, finding, nowNanos);
@@ -93,8 +94,8 @@ final class Inspections {
     boolean stopped = finding instanceof InspectionResult.IsStopped;
     boolean managed = health.failures().isManaged();
     return switch (phase) {
-      // Keep the phase, because the monitors decide whether the service is healthy. Update only the
-      // task number, because a process exit is now reported under the inspection's number.
+      // Keep the phase, because the monitors decide whether the service is healthy. Store this
+      // inspection's task number, because a later process-exit event will carry that number.
       case Phase.Running p when runs -> new Phase.Running(task, p.sinceNanos());
       case Phase.Unhealthy p when runs -> new Phase.Unhealthy(task, p.startTimedOut());
       case Phase.Running _ when !stopped -> phase;
@@ -128,9 +129,8 @@ final class Inspections {
     Phase unknown =
         onInconclusiveInspection(
             "no answer within " + Durations.format(inspecting.timeout(spec)), nowNanos);
-    // Mark the service as unresponsive, so that it is stopped, if on-fail allows that. If a
-    // restarted beacon finds a service so hung that its check never ends, more inspections would
-    // never recover the service.
+    // Treat the service as hung, so that it gets stopped, unless its on-fail setting forbids a
+    // stop. Only repeating the inspection would never recover a hung service.
     return Health.mayStopOnFailure(spec) ? new Phase.Unresponsive() : unknown;
   }
 

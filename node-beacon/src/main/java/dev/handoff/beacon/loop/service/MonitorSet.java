@@ -34,8 +34,8 @@ public final class MonitorSet {
   /** The result of one run of a monitor. */
   record MonitorResult(Monitor monitor, TaskResult outcome) {
     /**
-     * Returns whether this result shows that the service's process has exited. Only the failure of
-     * a check that looks for the process shows that, while a failed request does not.
+     * Returns whether this result shows that the service's process has exited. That is true only if
+     * a check for the process itself has failed. A failed request does not prove an exit.
      */
     boolean indicatesProcessExit() {
       return switch (monitor.check()) {

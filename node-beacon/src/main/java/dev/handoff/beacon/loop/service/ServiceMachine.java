@@ -131,8 +131,8 @@ public final class ServiceMachine {
 
   /**
    * Returns whether the service is running and {@linkplain Health#isServing can serve clients}.
-   * Also returns true for a newly added service that has only failed, because its group does not
-   * depend on it.
+   * Also returns true for a newly added service that has failed and never worked, because its group
+   * does not depend on it.
    */
   boolean isServing() {
     return (isRunning() && health.isServing(spec())) || failures().hasNeverPassed();
@@ -160,7 +160,7 @@ public final class ServiceMachine {
   }
 
   boolean mayStart(long nowNanos) {
-    return (isDown() || isRemoved() || phase instanceof Phase.InTransition)
+    return (isDown() || isAddressMissing() || phase instanceof Phase.InTransition)
         && failures().isBackoffOver(nowNanos);
   }
 
@@ -168,7 +168,7 @@ public final class ServiceMachine {
    * Returns whether the service is an address that is missing from its interface, and can be
    * restored while its dependents keep running.
    */
-  boolean isRemoved() {
+  boolean isAddressMissing() {
     return phase instanceof Phase.Removed;
   }
 
@@ -183,8 +183,9 @@ public final class ServiceMachine {
    */
   void redefine(Service newDefinition, long nowNanos, Outbox out) {
     ServiceType.Change change = spec().kind().effectOfChangeTo(newDefinition.kind());
-    // Defer the new definition if the service must restart or is already stopping, because only the
-    // old definition identifies the process or unit to stop.
+    // Keep the old definition until the service has stopped, because only that definition
+    // identifies the process or unit to stop. This applies if the change needs a restart, or if a
+    // failed or stopping service becomes external (LET_GO).
     if ((change == ServiceType.Change.RESTART && !isDown())
         || (change == ServiceType.Change.LET_GO && phase.isStoppingOrMustStop())) {
       definition.replaceOnceStopped(newDefinition);
@@ -242,7 +243,8 @@ public final class ServiceMachine {
 
   /** Starts the service. Requires {@link #mayStart}. */
   void start(long nowNanos, Outbox out) {
-    phase = starts.startService(isRemoved() ? Purpose.RESTORE : Purpose.START, nowNanos, out);
+    phase =
+        starts.startService(isAddressMissing() ? Purpose.RESTORE : Purpose.START, nowNanos, out);
   }
 
   /**

@@ -27,12 +27,12 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Holds the groups and services of the current plan. When a new plan arrives, the services that are
- * in both plans keep their state. The services that the new plan removes are <em>retired</em>: they
- * are stopped in reverse order, and then forgotten.
+ * in both plans keep their state. The managed services that the new plan removes are stopped in
+ * reverse order, and then forgotten. Removed services that were unmanaged are left running.
  */
 public final class ServiceRegistry {
 
-  private static final Group.DesiredState RETIRING =
+  private static final Group.DesiredState STOP_ALL_SERVICES =
       new Group.DesiredState(
           TargetState.FORCED_DOWN, Set.of(Group.Modifier.EVERYWHERE_DOWN), List.of());
 
@@ -43,10 +43,11 @@ public final class ServiceRegistry {
    * The services that were removed from the plan but have not stopped yet, in their previous
    * groups.
    */
-  private List<Group> retiredGroups = List.of();
+  private List<Group> groupsOfRemovedServices = List.of();
 
   /**
-   * The services of the current plan, followed by the removed services that have not stopped yet.
+   * The services of the current plan, followed by the removed services that have not stopped yet. A
+   * renamed service appears under its new name only after it has stopped under its old name.
    */
   private final List<ServiceMachine> allServices = new ArrayList<>();
 
@@ -71,41 +72,47 @@ public final class ServiceRegistry {
    */
   public void applyPlan(Plan plan, long nowNanos, Outbox out) {
     Map<String, ServiceMachine> unclaimedMachines = new LinkedHashMap<>(machines);
-    retiredGroups.forEach(
+    groupsOfRemovedServices.forEach(
         group -> group.members().forEach(m -> unclaimedMachines.put(m.spec().name(), m)));
-    List<Group> previousGroups = Stream.concat(groups.stream(), retiredGroups.stream()).toList();
+    List<Group> previousGroups =
+        Stream.concat(groups.stream(), groupsOfRemovedServices.stream()).toList();
     machines = new LinkedHashMap<>();
     groups.clear();
     plan.groups().forEach(spec -> groups.add(buildGroup(spec, unclaimedMachines, nowNanos, out)));
     groups.forEach(group -> group.updateGroupsSharingServices(groups));
     Stream.concat(machines.values().stream(), unclaimedMachines.values().stream())
         .forEach(machine -> machine.configure(plan, nowNanos, out));
-    // Drop a removed service without stopping it if it was still waiting for its first inspection.
-    // This happens if a rename is reverted while the service is still stopping under its old name.
-    // A stop under the new name would then abort the next start under the old name.
+    // Do not stop a removed service that was still waiting to replace its renamed predecessor. For
+    // example, A is renamed to B, and then back to A while A is still stopping. B has never run,
+    // and is the same program as A, so stopping B would abort A's next start.
     unclaimedMachines.values().retainAll(allServices);
-    setRetiredGroups(
+    rebuildServiceLists(
         previousGroups.stream()
             .map(group -> buildGroupOfRemovedServices(group, unclaimedMachines))
             .filter(group -> !group.members().isEmpty())
             .toList());
   }
 
-  private void setRetiredGroups(List<Group> remaining) {
-    retiredGroups = remaining;
-    retiredGroups.forEach(group -> group.updateGroupsSharingServices(retiredGroups));
+  /**
+   * Stores the groups of removed services that still have to stop, and rebuilds {@link
+   * #allServices} and {@link #exclusiveServices}.
+   */
+  private void rebuildServiceLists(List<Group> groupsStillToStop) {
+    groupsOfRemovedServices = groupsStillToStop;
+    groupsOfRemovedServices.forEach(
+        group -> group.updateGroupsSharingServices(groupsOfRemovedServices));
     allServices.clear();
     machines.values().stream()
         .filter(machine -> !awaitsStopUnderOldName(machine))
         .forEach(allServices::add);
     // Remove duplicates, because a service that several groups shared appears in each of those
     // groups.
-    retiredGroups.stream()
+    groupsOfRemovedServices.stream()
         .flatMap(group -> group.members().stream())
         .distinct()
         .forEach(allServices::add);
     exclusiveServices.clear();
-    Stream.concat(groups.stream(), retiredGroups.stream())
+    Stream.concat(groups.stream(), groupsOfRemovedServices.stream())
         .forEach(group -> exclusiveServices.addAll(group.managedExclusiveServices()));
   }
 
@@ -116,10 +123,10 @@ public final class ServiceRegistry {
    */
   private boolean awaitsStopUnderOldName(ServiceMachine machine) {
     return !machine.phase().isInspected()
-        && retiredGroups.stream()
+        && groupsOfRemovedServices.stream()
             .flatMap(group -> group.members().stream())
-            .anyMatch(retiredService ->
-                retiredService.spec().kind().isSameProgram(machine.spec().kind()));
+            .anyMatch(removedService ->
+                removedService.spec().kind().isSameProgram(machine.spec().kind()));
   }
 
   /**
@@ -133,11 +140,12 @@ public final class ServiceRegistry {
     for (Group group : groups) {
       group.advance(desiredStateOfGroup.apply(group.spec().name()), nowNanos, out);
     }
-    for (Group group : retiredGroups) {
-      group.advance(RETIRING, nowNanos, out);
+    for (Group group : groupsOfRemovedServices) {
+      group.advance(STOP_ALL_SERVICES, nowNanos, out);
     }
-    if (!retiredGroups.isEmpty()) {
-      setRetiredGroups(retiredGroups.stream().filter(group -> !areAllServicesDown(group)).toList());
+    if (!groupsOfRemovedServices.isEmpty()) {
+      rebuildServiceLists(
+          groupsOfRemovedServices.stream().filter(group -> !areAllServicesDown(group)).toList());
     }
     // Advance the services a second time, because the steps above may have made new inspections and
     // monitors due immediately.
@@ -198,7 +206,7 @@ public final class ServiceRegistry {
 
   /** Returns whether every service that must stop has either stopped or failed to stop. */
   public boolean hasFinishedStopping() {
-    return Stream.concat(groups.stream(), retiredGroups.stream())
+    return Stream.concat(groups.stream(), groupsOfRemovedServices.stream())
         .allMatch(Group::hasFinishedStopping);
   }
 
@@ -228,7 +236,7 @@ public final class ServiceRegistry {
 
   /** Returns whether any service that was removed from the plan has not stopped yet. */
   public boolean isStoppingRemovedServices() {
-    return !retiredGroups.isEmpty();
+    return !groupsOfRemovedServices.isEmpty();
   }
 
   /**

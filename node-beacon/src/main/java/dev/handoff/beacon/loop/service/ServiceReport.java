@@ -90,10 +90,9 @@ record ServiceReport(
     if (health.exitDetail() != null) {
       return health.exitDetail();
     }
-    // Until the monitors first pass, report the recorded problem instead of a monitor's error. The
-    // first check after a restart may run before the server listens, and the controller would then
-    // give "connection refused" as the reason for the restart. A monitor's error would also hide a
-    // start timeout.
+    // While the service is coming up, report the original failure instead of the latest check's
+    // error. For example, a check may get "connection refused" before a restarted server listens.
+    // That error would hide the reason for the restart, or a start timeout.
     boolean hasNotPassed =
         phase instanceof Phase.Verifying
             || (phase instanceof Phase.Unhealthy p && p.startTimedOut());

@@ -44,9 +44,9 @@ final class Starts {
 
   Phase onStartFinished(Phase.Launching launching, TaskResult outcome, long nowNanos, Outbox out) {
     if (outcome instanceof TaskResult.Ok) {
-      // Apply the three-minute delay between restarts of a live process only if this start followed
-      // a failure. If a proxy hangs soon after its first start and no other node is up, clients
-      // must not wait that long for the first restart.
+      // If the service has failed before, delay the next restart of this process while it is alive.
+      // Skip that delay of three minutes after a first start. Otherwise, if the process hangs and
+      // no other node is up, clients would wait that long for its first restart.
       if (Health.hasProcess(definition.current()) && health.failures().failCount() > 0) {
         health.failures().backoff().onProcessRestarted(nowNanos);
       }
@@ -72,7 +72,8 @@ final class Starts {
 
   /**
    * Records a start timeout as a failed start, which may move the group, and returns the next
-   * phase. The start is aborted unless the service is a systemd unit.
+   * phase. The start is aborted unless the service is a systemd unit that has not yet reached
+   * {@link ServiceType.Systemd#MAX_START_TIME}.
    *
    * <p>A unit may finish its start, because a new start would repeat its work, for example a
    * database's crash recovery. Each further timeout is counted as another failure, so that a hung
@@ -100,8 +101,8 @@ final class Starts {
     if (!(definition.current().kind() instanceof ServiceType.InterfaceAddress address)) {
       return "still starting after its start-timeout of " + Durations.format(timeout);
     }
-    // Name the wait for the instance metadata as the cause, because every other step of adding an
-    // address has its own, shorter timeout.
+    // Blame the timeout on the cloud's instance metadata. Waiting for the metadata is the only step
+    // of adding an address that has no shorter timeout of its own.
     String cause =
         ": it waited for the instance metadata to show %s on an interface that has an address of its own"
             .formatted(address.address());

@@ -7,7 +7,7 @@ import static dev.handoff.controller.handover.Scene.httpd;
 import static dev.handoff.controller.handover.Scene.web;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import dev.handoff.controller.handover.Holders.Clearance;
+import dev.handoff.controller.handover.Holders.StopStatus;
 import dev.handoff.controller.liveness.LivenessVerdict;
 import dev.handoff.controller.liveness.LivenessVerdict.Unreachable.Caveat;
 import dev.handoff.controller.port.Fence.Fenced;
@@ -35,7 +35,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** The table of holders. node-a was ordered to start under epoch 4, and node-b owns epoch 5. */
-class ClearanceTest {
+class StopStatusTest {
 
   private static final ResourceReport FAILED_FOR_GOOD =
       ResourceReport.basic("httpd", State.FAILED, ResourceReport.FATAL, "no config");
@@ -61,7 +61,7 @@ class ClearanceTest {
     "4, FAILED, FAILED, STOPPING"
   })
   void reachableNodeIsJudgedByItsReport(
-      long epoch, Progress progress, State state, Clearance expected) {
+      long epoch, Progress progress, State state, StopStatus expected) {
     scenario.prints("node-a", web(epoch, progress), httpd(state));
 
     assertEquals(expected, clearance());
@@ -77,7 +77,7 @@ class ClearanceTest {
     "UNMANAGED, IGNORE, NONE, CLEAR"
   })
   void unreachableNodeIsJudgedBySelfFencingAndFencing(
-      Progress last, SelfFencing.Action selfFencing, Fencing fence, Clearance expected) {
+      Progress last, SelfFencing.Action selfFencing, Fencing fence, StopStatus expected) {
     scenario.saidLast("node-a", web(4, last), httpd(State.RUNNING));
     scenario.selfFencing = new SelfFencing(Duration.ofSeconds(3), selfFencing);
     scenario.fence = fence;
@@ -91,7 +91,7 @@ class ClearanceTest {
     "STOP_FAILED, FAILED, STOPPING",
     "UNMANAGED, UNKNOWN, STOPPING"
   })
-  void nodeThatShutDownIsJudgedByItsLastBeat(Progress progress, State state, Clearance expected) {
+  void nodeThatShutDownIsJudgedByItsLastBeat(Progress progress, State state, StopStatus expected) {
     scenario.fencing().saidGoodBye("node-a", web(4, progress), httpd(state));
 
     assertEquals(expected, clearance());
@@ -102,14 +102,14 @@ class ClearanceTest {
   void nodeIsNotClearWhileAnOrderOfItsEpochIsStored(Role role) {
     scenario.saidLast("node-a", web(4, Progress.ACTIVE)).reported("node-a", 4, role);
 
-    assertEquals(Clearance.STOPPED, clearance());
+    assertEquals(StopStatus.STOPPED, clearance());
   }
 
   @Test
   void nodeThatHasGivenUpNeedNotAcknowledge() {
     scenario.prints("node-a", web(4, Progress.FAILED), FAILED_FOR_GOOD);
 
-    assertEquals(Clearance.CLEAR, clearance());
+    assertEquals(StopStatus.CLEAR, clearance());
   }
 
   @Test
@@ -117,14 +117,14 @@ class ClearanceTest {
     scenario.prints("node-a", web(4, Progress.FAILED), FAILED_FOR_GOOD);
     scenario.forgiven("node-a", Map.of("httpd", ResourceReport.FATAL));
 
-    assertEquals(Clearance.STOPPING, clearance());
+    assertEquals(StopStatus.STOPPING, clearance());
   }
 
   @Test
   void nodeThatGaveUpUnderAnEarlierEpochMustAcknowledge() {
     scenario.prints("node-a", web(3, Progress.FAILED), FAILED_FOR_GOOD);
 
-    assertEquals(Clearance.STOPPING, clearance());
+    assertEquals(StopStatus.STOPPING, clearance());
   }
 
   @Test
@@ -132,14 +132,14 @@ class ClearanceTest {
     scenario.prints("node-a", web(4, Progress.FAILED), FAILED_FOR_GOOD);
     scenario.heldBy("node-a", new Holder(4, "boot-1", true));
 
-    assertEquals(Clearance.STOPPING, clearance());
+    assertEquals(StopStatus.STOPPING, clearance());
   }
 
   @Test
   void nodeWithAnUnknownOrderMustAcknowledge() {
     scenario.prints("node-a", web(4, Progress.FAILED), FAILED_FOR_GOOD).heldBy("node-a", 4);
 
-    assertEquals(Clearance.STOPPING, clearance());
+    assertEquals(StopStatus.STOPPING, clearance());
   }
 
   @Test
@@ -147,49 +147,49 @@ class ClearanceTest {
     scenario.prints("node-a", web(0, Progress.BACKUP), httpd(State.STOPPED));
     scenario.heldBy("node-a", new Holder(4, "boot-0", false));
 
-    assertEquals(Clearance.CLEAR, clearance());
+    assertEquals(StopStatus.CLEAR, clearance());
   }
 
   @Test
   void nodeThatMissesTheDeadlineIsUnclean() {
     scenario.in(new Phase.Releasing(AWAY, NOON));
 
-    assertEquals(Clearance.UNCLEAN, clearance());
+    assertEquals(StopStatus.UNCLEAN, clearance());
   }
 
   @Test
   void nodeThatMissesTheDeadlineIsClearWhereRunningTwiceIsAllowed() {
     scenario.in(new Phase.Releasing(AWAY, NOON)).selfFencing = SelfFencing.IGNORE;
 
-    assertEquals(Clearance.CLEAR, clearance());
+    assertEquals(StopStatus.CLEAR, clearance());
   }
 
   @Test
   void nodeThatIsPoweredOffIsClear() {
     scenario.fences.put("node-a", new Fenced.Off());
 
-    assertEquals(Clearance.CLEAR, clearance());
+    assertEquals(StopStatus.CLEAR, clearance());
   }
 
   @Test
   void nodeThatIsRemovedFromTheSpecIsClear() {
     scenario.outOfTheSpec.add("node-a");
 
-    assertEquals(Clearance.CLEAR, clearance());
+    assertEquals(StopStatus.CLEAR, clearance());
   }
 
   @Test
   void unreadableNodeIsWaitedFor() {
     scenario.verdicts.put("node-a", LivenessVerdict.Unreadable.withoutRecheck("throttled"));
 
-    assertEquals(Clearance.STOPPING, clearance());
+    assertEquals(StopStatus.STOPPING, clearance());
   }
 
   @Test
   void groupWithoutExclusiveServicesHasNothingToStop() {
     scenario.prints("node-a", web(4, Progress.ACTIVE)).resources = List.of(EIP);
 
-    assertEquals(Clearance.CLEAR, clearance());
+    assertEquals(StopStatus.CLEAR, clearance());
   }
 
   @Test
@@ -197,7 +197,7 @@ class ClearanceTest {
     scenario.saidGoodBye("node-a", web(4, Progress.STOP_FAILED), httpd(State.FAILED));
     scenario.resources = List.of(EIP);
 
-    assertEquals(Clearance.STOPPING, clearance());
+    assertEquals(StopStatus.STOPPING, clearance());
   }
 
   @Test
@@ -206,7 +206,7 @@ class ClearanceTest {
     scenario.own =
         Map.of("httpd", new ResourceOptions(Meta.PACEMAKER, TargetRole.STARTED, false, true));
 
-    assertEquals(Clearance.CLEAR, clearance());
+    assertEquals(StopStatus.CLEAR, clearance());
   }
 
   @Test
@@ -214,14 +214,14 @@ class ClearanceTest {
     scenario.fencing().in(new Phase.Releasing(AWAY, NOON)).heldBy("node-a", 4);
     scenario.verdicts.put("node-a", LivenessVerdict.Unreadable.withoutRecheck("throttled"));
 
-    assertEquals(Clearance.STOPPING, clearance());
+    assertEquals(StopStatus.STOPPING, clearance());
   }
 
   @Test
   void nodeThatRefusesItsFirstPlanIsClearOnceItHasTheBackupOrder() {
     scenario.prints("node-a", web(5, Progress.BACKUP));
 
-    assertEquals(Clearance.CLEAR, clearance());
+    assertEquals(StopStatus.CLEAR, clearance());
   }
 
   @Test
@@ -232,14 +232,14 @@ class ClearanceTest {
             .build();
     scenario.verdicts.put("node-a", LivenessVerdict.Alive.viaStore(beat));
 
-    assertEquals(Clearance.STOPPING, clearance());
+    assertEquals(StopStatus.STOPPING, clearance());
   }
 
   @Test
   void unreachableNodeIsClearOfAGroupThatWasRenamedSince() {
     scenario.saidLast("node-a", new GroupReport("old", 4, Progress.ACTIVE), httpd(State.RUNNING));
 
-    assertEquals(Clearance.CLEAR, clearance());
+    assertEquals(StopStatus.CLEAR, clearance());
   }
 
   @Test
@@ -250,10 +250,10 @@ class ClearanceTest {
         new LivenessVerdict.Unreachable(
             last, "", Duration.ofSeconds(2), Set.of(Caveat.LEASE_MAY_LAST)));
 
-    assertEquals(Clearance.STOPPED, clearance());
+    assertEquals(StopStatus.STOPPED, clearance());
   }
 
-  private Clearance clearance() {
-    return Holders.clearanceOf(scenario.context(), scenario.assignment, "node-a");
+  private StopStatus clearance() {
+    return Holders.stopStatusOf(scenario.context(), scenario.assignment, "node-a");
   }
 }
