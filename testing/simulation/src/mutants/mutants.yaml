@@ -25,7 +25,7 @@ controller/handover/Handovers:
     becomes: "context.now()"
   - name: starts services before the address has moved
     was: "new Phase.Moving(timed, null, overlap, handover.arrived(), null, false)"
-    becomes: "Phase.Moving.beforeFirstCall(timed, null, true)"
+    becomes: "Phase.Moving.awaitingCall(timed, null, true)"
   - name: ignores a holder that returns during the move
     was: "!phase.ordersStart()\n        &&"
     becomes: "false && "

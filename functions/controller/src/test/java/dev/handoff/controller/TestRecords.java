@@ -58,7 +58,9 @@ public final class TestRecords {
       @Nullable Instant graceSince,
       long nextEntry,
       List<JournalEntry> outbox) {
-    return ClusterRecord.initial(spec, graceSince, nextEntry, outbox)
+    return ClusterRecord.initial(spec, Instant.EPOCH, nextEntry, outbox)
+        .withGraceSince(graceSince)
+        .withFirstStartSince(graceSince)
         .withNodes(nodes)
         .withGroups(groups)
         .withConstraints(constraints)

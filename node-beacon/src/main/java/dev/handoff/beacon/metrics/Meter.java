@@ -309,8 +309,7 @@ public final class Meter {
   private void recordCancelledRun(long task, long nowNanos) {
     Run run = runsInFlight.remove(task);
     if (run != null && nowNanos - run.startedAtNanos() >= run.timeoutNanos()) {
-      run.count()
-          .recordRun(TaskResult.Failed.needingRestart("too late"), nowNanos - run.startedAtNanos());
+      run.count().recordRun(TaskResult.Failed.of("too late"), nowNanos - run.startedAtNanos());
     }
   }
 

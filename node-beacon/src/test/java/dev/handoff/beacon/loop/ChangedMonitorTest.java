@@ -57,7 +57,7 @@ class ChangedMonitorTest {
   void aChangedCheckCountsOnceItHasPassed() {
     apply("2", 8080);
 
-    world.service("web").health = TaskResult.Failed.needingRestart("connection refused");
+    world.service("web").health = TaskResult.Failed.of("connection refused");
     world.run(Duration.ofSeconds(2));
 
     assertEquals(1, world.report("web").failures());
@@ -128,7 +128,7 @@ class ChangedMonitorTest {
 
   @Test
   void aRestartedBeaconTrustsACheckThatHasPassed() {
-    world.service("web").health = TaskResult.Failed.needingRestart("connection refused");
+    world.service("web").health = TaskResult.Failed.of("connection refused");
 
     world.restartBeacon();
     world.run(Duration.ofSeconds(2));

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 
 /** The beacon only monitors an external service. */
 class ExternalServiceTest {
-  private static final TaskResult BAD = TaskResult.Failed.needingRestart("status 503");
+  private static final TaskResult BAD = TaskResult.Failed.of("status 503");
   private static final Duration A_WHILE = Duration.ofSeconds(30);
   private static final Service DB =
       Plans.everywhere(Plans.service("db", new ServiceType.External(), Plans.http()));

@@ -13,7 +13,7 @@ public final class Fake {
   TaskResult health = TaskResult.OK;
 
   /** The check result while it is down. */
-  TaskResult down = TaskResult.Failed.needingRestart("connection refused");
+  TaskResult down = TaskResult.Failed.of("connection refused");
 
   @Nullable InspectionResult finding;
   Duration startDelay = LoopHarness.STEP;

@@ -46,7 +46,7 @@ class FallTest {
   }
 
   private void failFor(Duration time) {
-    world.service("web").health = TaskResult.Failed.needingRestart("status 503");
+    world.service("web").health = TaskResult.Failed.of("status 503");
     world.run(time);
     world.service("web").health = TaskResult.OK;
   }

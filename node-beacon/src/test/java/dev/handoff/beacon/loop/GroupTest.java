@@ -54,7 +54,7 @@ class GroupTest {
   @Test
   void startsALaterMemberOnlyOnceTheMonitorsOfTheEarlierOneAgree() {
     LoopHarness world = LoopHarness.backup(THREE);
-    world.service("db").health = TaskResult.Failed.needingRestart("warming up");
+    world.service("db").health = TaskResult.Failed.of("warming up");
     world.order(1, Role.ACTIVE);
 
     world.run(Duration.ofSeconds(4));
@@ -207,7 +207,7 @@ class GroupTest {
   @Test
   void isNotActiveWhileAnEverywhereServiceOfItIsDown() {
     LoopHarness world = LoopHarness.backup(Plans.of("1", everywhere(WEB)));
-    world.service("web").health = TaskResult.Failed.needingRestart("status 500");
+    world.service("web").health = TaskResult.Failed.of("status 500");
     world.run(Duration.ofSeconds(6));
     world.order(1, Role.ACTIVE);
 

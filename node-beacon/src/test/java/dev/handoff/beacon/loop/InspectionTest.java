@@ -199,7 +199,7 @@ class InspectionTest {
     world.run(ofSeconds(2));
 
     long stop = world.actions(Action.Stop.class).getLast().task();
-    world.feed(new Event.StopEnded(stop, TaskResult.Failed.needingRestart("the disk is busy")));
+    world.feed(new Event.StopEnded(stop, TaskResult.Failed.of("the disk is busy")));
     world.run(ofSeconds(4));
 
     assertEquals("the disk is busy", world.report("db").detail());

@@ -376,7 +376,7 @@ public final class LoopHarness {
 
   private TaskResult result(Monitor.Check check, Fake fake) {
     if (wrongChecks.contains(check)) {
-      return TaskResult.Failed.needingRestart("connection refused");
+      return TaskResult.Failed.of("connection refused");
     }
     if (answeredElsewhere.contains(check)) {
       return TaskResult.OK;
@@ -420,7 +420,7 @@ public final class LoopHarness {
   }
 
   private static TaskResult killed() {
-    return TaskResult.Failed.needingRestart("killed by SIGKILL");
+    return TaskResult.Failed.of("killed by SIGKILL");
   }
 
   // Queries for tests.

@@ -84,10 +84,10 @@ class LoopPropertyTest {
           world.order(epoch, role);
         }
         case 2, 3 -> crash();
-        case 4 -> fake.health = TaskResult.Failed.needingRestart("bad");
+        case 4 -> fake.health = TaskResult.Failed.of("bad");
         case 5 -> fake.health = new TaskResult.Unknown("odd");
         case 6 -> fake.health = TaskResult.OK;
-        case 7 -> fake.start = TaskResult.Failed.needingRestart("no");
+        case 7 -> fake.start = TaskResult.Failed.of("no");
         case 8 -> fake.start = TaskResult.OK;
         case 9 -> fake.stopDelay = Duration.ofMillis(random.nextInt(5000));
         case 10 -> fake.startDelay = Duration.ofMillis(random.nextInt(12000));

@@ -132,7 +132,7 @@ class MeterTest {
   @Test
   void aFailedStartIsNotAMillionFailures() {
     LoopHarness world = LoopHarness.backup(PLAN);
-    world.service("httpd").start = TaskResult.Failed.needingRestart("no");
+    world.service("httpd").start = TaskResult.Failed.of("no");
 
     world.order(1, Role.ACTIVE);
     world.run(SECOND.multipliedBy(3));

@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** Tests how on-fail actions are reported to the controller. */
 class OnFailActionTest {
 
-  private static final TaskResult BAD = TaskResult.Failed.needingRestart("status 500");
+  private static final TaskResult BAD = TaskResult.Failed.of("status 500");
   private static final Service DB = Plans.process("db", List.of("db"), Plans.http());
 
   private static Plan plan(OnFail onFail) {

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.Test;
 /** Tests a monitor's on-fail actions. */
 class OnFailTest {
 
-  private static final TaskResult.Failed BAD = TaskResult.Failed.needingRestart("status 500");
+  private static final TaskResult.Failed BAD = TaskResult.Failed.of("status 500");
   private static final Service DB = process("db", List.of("db"), Plans.http());
 
   @Test

@@ -109,7 +109,7 @@ class OutsideChecksTest {
   @Test
   void aLastingFailureIsReportedSixTimes() {
     LoopHarness world = backup(SHARED);
-    world.target(OWNER).health = TaskResult.Failed.needingRestart("refused");
+    world.target(OWNER).health = TaskResult.Failed.of("refused");
 
     world.run(Duration.ofMinutes(5));
 
@@ -179,7 +179,7 @@ class OutsideChecksTest {
   @Test
   void failuresAreCountedByGroupAndSharedAddress() {
     LoopHarness world = backup(SHARED);
-    world.target(OWNER).health = TaskResult.Failed.needingRestart("refused");
+    world.target(OWNER).health = TaskResult.Failed.of("refused");
 
     world.run(Duration.ofSeconds(5));
 
@@ -203,7 +203,7 @@ class OutsideChecksTest {
   @Test
   void aPassDoesNotCarryOverToTheBackupsNextBoot() {
     LoopHarness world = owner(Plans.everywhere(PROXY));
-    world.target(BACKUP).health = TaskResult.Failed.needingRestart("refused");
+    world.target(BACKUP).health = TaskResult.Failed.of("refused");
 
     learnsOf(world, "second");
     world.run(Duration.ofMinutes(5));

@@ -146,7 +146,7 @@ public class PauseTest {
   @Test
   void retriesStartOnceAfterExternalTimeoutDuringPause() {
     LoopHarness world = starting(BARE, Duration.ofSeconds(5));
-    world.service("web").start = TaskResult.Failed.needingRestart("Job for web.service timed out");
+    world.service("web").start = TaskResult.Failed.of("Job for web.service timed out");
     world.run(Duration.ofSeconds(1));
 
     world.freeze(Duration.ofSeconds(20));
@@ -161,7 +161,7 @@ public class PauseTest {
   @Test
   void secondStartFailureDuringPauseCounts() {
     LoopHarness world = starting(BARE, Duration.ofSeconds(5));
-    world.service("web").start = TaskResult.Failed.needingRestart("no such file");
+    world.service("web").start = TaskResult.Failed.of("no such file");
     world.run(Duration.ofSeconds(1));
     world.freeze(Duration.ofSeconds(20));
     world.run(Duration.ofSeconds(1));
@@ -177,7 +177,7 @@ public class PauseTest {
   @Test
   void aStartThatFailsByItselfCountsThoughTheMachineWasBusy() {
     LoopHarness world = starting(BARE, Duration.ofSeconds(2));
-    world.service("web").start = TaskResult.Failed.needingRestart("no such file");
+    world.service("web").start = TaskResult.Failed.of("no such file");
     world.run(Duration.ofSeconds(1));
 
     world.freeze(Duration.ofSeconds(2));

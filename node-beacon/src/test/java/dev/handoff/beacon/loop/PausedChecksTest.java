@@ -23,7 +23,7 @@ class PausedChecksTest {
     LoopHarness world = checking();
 
     world.freeze(Duration.ofMillis(900));
-    answer(world, TaskResult.Failed.needingRestart("no answer within 2000ms"));
+    answer(world, TaskResult.Failed.of("no answer within 2000ms"));
     assertEquals(1, world.actions(Action.RunMonitor.class).size());
     world.run(Duration.ofSeconds(3));
 
@@ -36,9 +36,9 @@ class PausedChecksTest {
     LoopHarness world = checking();
 
     world.freeze(Duration.ofMillis(900));
-    answer(world, TaskResult.Failed.needingRestart("no answer within 2000ms"));
+    answer(world, TaskResult.Failed.of("no answer within 2000ms"));
     world.freeze(Duration.ofMillis(900));
-    answer(world, TaskResult.Failed.needingRestart("no answer within 2000ms"));
+    answer(world, TaskResult.Failed.of("no answer within 2000ms"));
 
     assertEquals(1, world.savedFailures("web").failures());
   }
@@ -50,7 +50,7 @@ class PausedChecksTest {
     answer(world, TaskResult.OK);
     PauseTest.untilA(world, Action.RunMonitor.class);
 
-    answer(world, TaskResult.Failed.needingRestart("answered status 503"));
+    answer(world, TaskResult.Failed.of("answered status 503"));
 
     assertEquals(1, world.savedFailures("web").failures());
   }

@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 class RecoveryTest {
 
   private static final int INFINITY = 1_000_000;
-  private static final TaskResult.Failed BAD = TaskResult.Failed.needingRestart("status 500");
+  private static final TaskResult.Failed BAD = TaskResult.Failed.of("status 500");
   private static final Service DB = process("db", List.of("db"), Plans.http());
   private static final Service WEB = process("web", List.of("web"), Plans.http());
   private static final Service BARE = process("web", List.of("web"));
@@ -261,7 +261,7 @@ class RecoveryTest {
   @Test
   void truncatesLongDetail() {
     LoopHarness world = LoopHarness.active(Plans.of("1", 1, WEB));
-    world.service("web").health = TaskResult.Failed.needingRestart("x".repeat(500));
+    world.service("web").health = TaskResult.Failed.of("x".repeat(500));
 
     world.run(Duration.ofSeconds(8));
 
@@ -272,7 +272,7 @@ class RecoveryTest {
   @Test
   void aRestartReportsItsReasonWhileTheServiceComesUp() {
     LoopHarness world = LoopHarness.active(Plans.of("1", WEB));
-    world.service("web").health = TaskResult.Failed.needingRestart("connection refused");
+    world.service("web").health = TaskResult.Failed.of("connection refused");
 
     world.crash("web");
     world.run(Duration.ofSeconds(2));

@@ -116,8 +116,7 @@ class RemovedAddressTest {
   @Test
   void failedRestoreCountsAsOneFailure() {
     LoopHarness world = active();
-    world.service("vip").start =
-        TaskResult.Failed.needingRestart("the cloud does not lead it here");
+    world.service("vip").start = TaskResult.Failed.of("the cloud does not lead it here");
 
     world.remove("vip");
     world.run(Duration.ofSeconds(3));

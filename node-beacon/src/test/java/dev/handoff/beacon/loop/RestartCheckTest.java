@@ -72,7 +72,7 @@ class RestartCheckTest {
   void aFailureIsReportedAndStopsNothing() {
     LoopHarness world = running(Service.Runs.EVERYWHERE);
 
-    world.target(CHECK).health = TaskResult.Failed.needingRestart("unknown keyword");
+    world.target(CHECK).health = TaskResult.Failed.of("unknown keyword");
     world.run(Duration.ofSeconds(75));
 
     assertEquals(

@@ -245,7 +245,7 @@ class SelfFencingTest {
   void alsoStopsBlockedGroup() {
     Service blocked = process("web", List.of(), Plans.http(OnFail.BLOCK));
     LoopHarness world = LoopHarness.active(plan(SelfFencing.Action.STOP, DB, blocked));
-    world.service("web").health = TaskResult.Failed.needingRestart("status 500");
+    world.service("web").health = TaskResult.Failed.of("status 500");
     world.run(Duration.ofSeconds(10));
     world.done.clear();
     world.storeAway = true;

@@ -21,7 +21,7 @@ class StartDelayTest {
 
   private static final Duration DELAY = Duration.ofSeconds(7);
   private static final Duration INTERVAL = Duration.ofSeconds(5);
-  private static final TaskResult.Failed BAD = TaskResult.Failed.needingRestart("status 500");
+  private static final TaskResult.Failed BAD = TaskResult.Failed.of("status 500");
   private static final Monitor DELAYED = monitor(Check.Http.ofUrl("http://127.0.0.1/"), DELAY);
   private static final Monitor PROMPT = monitor(Check.Tcp.connectOnly("127.0.0.1", 80), null);
   private static final Service WEB = process("web", List.of("web"), DELAYED);

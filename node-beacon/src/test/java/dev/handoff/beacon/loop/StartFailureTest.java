@@ -23,7 +23,7 @@ class StartFailureTest {
   void triesAFailedStartAgainUntilTheThresholdWhereThatIsNotFatal() {
     LoopHarness world = new LoopHarness();
     world.plan = lenient(Plans.of("1", 2, WEB));
-    world.service("web").start = TaskResult.Failed.needingRestart("no such file");
+    world.service("web").start = TaskResult.Failed.of("no such file");
     world.order(1, Role.ACTIVE);
 
     world.run(Duration.ofSeconds(60));
@@ -37,7 +37,7 @@ class StartFailureTest {
   void servesWhenASecondStartSucceedsWhereTheFirstFailureIsNotFatal() {
     LoopHarness world = new LoopHarness();
     world.plan = lenient(Plans.of("1", 2, WEB));
-    world.service("web").start = TaskResult.Failed.needingRestart("no such file");
+    world.service("web").start = TaskResult.Failed.of("no such file");
     world.order(1, Role.ACTIVE);
     while (world.actions(Action.Start.class).isEmpty()) {
       world.wake();
@@ -56,7 +56,7 @@ class StartFailureTest {
   void metricsCountFailedStartsThatAreNotFatal() {
     LoopHarness world = new LoopHarness();
     world.plan = lenient(Plans.of("1", 2, WEB));
-    world.service("web").start = TaskResult.Failed.needingRestart("no such file");
+    world.service("web").start = TaskResult.Failed.of("no such file");
     world.order(1, Role.ACTIVE);
 
     world.run(Duration.ofSeconds(60));

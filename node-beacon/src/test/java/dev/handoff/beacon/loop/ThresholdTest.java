@@ -143,7 +143,7 @@ class ThresholdTest {
   @Test
   void leavesForAFailedStartWithThresholdInfinity() {
     LoopHarness world = LoopHarness.backup(Plans.of("1", INFINITY, DB, WEB));
-    world.service("web").start = TaskResult.Failed.needingRestart("no such file");
+    world.service("web").start = TaskResult.Failed.of("no such file");
     world.order(1, Role.ACTIVE);
 
     world.run(Duration.ofSeconds(2));
@@ -158,7 +158,7 @@ class ThresholdTest {
   @Test
   void triesAFailedStartAgainAndAgainWithThresholdZero() {
     LoopHarness world = LoopHarness.backup(Plans.of("1", 0, WEB));
-    world.service("web").start = TaskResult.Failed.needingRestart("no such file");
+    world.service("web").start = TaskResult.Failed.of("no such file");
     world.order(1, Role.ACTIVE);
     world.run(Duration.ofSeconds(20));
 

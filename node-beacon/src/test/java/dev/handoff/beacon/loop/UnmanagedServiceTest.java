@@ -42,7 +42,7 @@ class UnmanagedServiceTest {
   @Test
   void aHungServiceIsRestartedAsSoonAsItIsManaged() {
     LoopHarness node = leaveAlone(UNIT);
-    node.service("web").health = TaskResult.Failed.needingRestart("no answer");
+    node.service("web").health = TaskResult.Failed.of("no answer");
     node.run(Duration.ofMinutes(1));
 
     manage(node, UNIT);

@@ -158,7 +158,7 @@ class WentDownTest {
     world.run(Duration.ofSeconds(15));
     String meanwhile = world.steps();
 
-    world.service("web").down = TaskResult.Failed.needingRestart("unit is failed");
+    world.service("web").down = TaskResult.Failed.of("unit is failed");
     world.run(Duration.ofSeconds(10));
 
     assertEquals("", meanwhile);

@@ -71,7 +71,7 @@ final class ExpectationChecker {
       case Expectation.AlertSent e -> pollUntilMet(e.within(), () -> checkAlertSent(e));
       case Expectation.StaysOnNode e -> checkStaysOnNode(e);
       case Expectation.GapUnder e ->
-          throw new IllegalArgumentException("gaps are awaited by awaitGap: " + e);
+          throw new IllegalArgumentException("gaps are awaited by awaitEndOfOutage: " + e);
     };
   }
 

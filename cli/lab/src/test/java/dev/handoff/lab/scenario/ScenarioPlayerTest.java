@@ -58,7 +58,7 @@ final class ScenarioPlayerTest {
 
     Phase.Handover handover =
         Phase.Handover.start(null, new Cause.FirstStart(), Samples.NOON, Duration.ZERO);
-    target.owned(1, "n1", Phase.Moving.beforeFirstCall(handover, null, false), null);
+    target.owned(1, "n1", Phase.Moving.awaitingCall(handover, null, false), null);
     assertTrue(advance(group("n1", GroupState.MOVING, 1)));
   }
 

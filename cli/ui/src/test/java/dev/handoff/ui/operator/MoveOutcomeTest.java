@@ -156,7 +156,7 @@ class MoveOutcomeTest {
     var pinned =
         RuntimeConstraint.withoutRequester(GROUP, "a", RuntimeConstraint.Kind.PINNED, null);
     records.add(
-        record("b", Phase.Moving.beforeFirstCall(SWITCHOVER, null, false))
+        record("b", Phase.Moving.awaitingCall(SWITCHOVER, null, false))
             .withConstraints(List.of(pinned)));
 
     String why =

@@ -71,7 +71,7 @@ final class Ec2PrivateIps implements AddressKind<PrivateIp> {
           when AddressKind.findNodeByInterface(spec, holderIds.getFirst()).isEmpty() ->
           Place.Elsewhere.at(String.join(" and ", holderIds));
       case Holders.Known(List<String> holderIds, _) ->
-          Place.Elsewhere.unused(String.join(" and ", holderIds));
+          Place.Elsewhere.withoutOutsideTarget(String.join(" and ", holderIds));
     };
   }
 

@@ -65,7 +65,8 @@ final class ElasticIps implements AddressKind<ElasticIp> {
     return place instanceof Place.AtNode(String node)
             && address.privateIpOn(node) != null
             && !Objects.equals(address.privateIpOn(node), boundPrivateIp)
-        ? Place.Elsewhere.unused("%s, but bound to %s".formatted(node, boundPrivateIp))
+        ? Place.Elsewhere.withoutOutsideTarget(
+            "%s, but bound to %s".formatted(node, boundPrivateIp))
         : place;
   }
 

@@ -147,7 +147,7 @@ public final class ChangedDefinitions {
         Objects.requireNonNullElseGet(
             assignment.phase().handoverUnderWay(),
             () -> Handover.start(assignment.owner(), new Cause.NewAddress(), now, Duration.ZERO));
-    return assignment.withPhase(Phase.Moving.beforeFirstCall(handover, null, true));
+    return assignment.withPhase(Phase.Moving.awaitingCall(handover, null, true));
   }
 
   /**

@@ -81,7 +81,7 @@ record Adoption(
     Assignment next =
         assignment
             .withNextEpoch(
-                ownerBeat.node(), ownerBeat.boot(), Phase.Moving.beforeFirstCall(first, null, true))
+                ownerBeat.node(), ownerBeat.boot(), Phase.Moving.awaitingCall(first, null, true))
             .withInactive(choice.node() == null ? List.of() : choice.inactive())
             .withAwaitingInspection(servicesNotRunning(ownerBeat));
     return Step.Advance.to(

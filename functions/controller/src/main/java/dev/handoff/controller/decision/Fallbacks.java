@@ -304,7 +304,7 @@ public final class Fallbacks {
             .withFallback(null)
             .withMoves(moves)
             .withCallsMayLandUntil(callsMayLandUntil.isAfter(now) ? callsMayLandUntil : null)
-            .withPhase(Phase.Moving.beforeFirstCall(handover, null, true)),
+            .withPhase(Phase.Moving.awaitingCall(handover, null, true)),
         new ClusterEvent.FallbackEnded(group.name(), assignment.owner()));
   }
 }

@@ -79,7 +79,7 @@ final class AddressCheck {
             context.moveResults());
     if (!refusals.isEmpty()) {
       var refused =
-          Phase.Moving.beforeFirstCall(phase.handover(), refusals.toString(), phase.overlap());
+          Phase.Moving.awaitingCall(phase.handover(), refusals.toString(), phase.overlap());
       // Retry less often if the cloud has been refusing the move for a while. The cause, such as a
       // missing permission, probably needs an operator, so frequent calls would be wasted.
       boolean isPersistent =
@@ -185,7 +185,7 @@ final class AddressCheck {
         Handover.start(assignment.owner(), new Cause.Drift(), context.now(), detectionTime);
     return Optional.of(
         Handovers.moveAddresses(
-                context, assignment, Phase.Moving.beforeFirstCall(handover, null, true))
+                context, assignment, Phase.Moving.awaitingCall(handover, null, true))
             .withEarlierEvents(events));
   }
 }

@@ -130,7 +130,7 @@ final class AddressesFirst {
         HandoverStart.createHandover(context, assignment, assignment.owner(), cause)
             .withAddressesTo(nextOwner);
     return Step.Advance.to(
-        assignment.withPhase(Phase.Moving.beforeFirstCall(handover, null, true)),
+        assignment.withPhase(Phase.Moving.awaitingCall(handover, null, true)),
         new ClusterEvent.HandoverBegun(
             context.group().name(), assignment.owner(), nextOwner, assignment.epoch() + 1, cause));
   }
@@ -176,7 +176,7 @@ final class AddressesFirst {
     Cause cause = new Cause.Cancelled(to, why);
     return Step.Advance.to(
         assignment.withPhase(
-            Phase.Moving.beforeFirstCall(
+            Phase.Moving.awaitingCall(
                 Handover.start(to, cause, context.now(), Duration.ZERO), null, true)),
         new ClusterEvent.HandoverBegun(
             context.group().name(), to, assignment.owner(), assignment.epoch(), cause));

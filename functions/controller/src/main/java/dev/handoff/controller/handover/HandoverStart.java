@@ -242,7 +242,7 @@ final class HandoverStart {
         && awaitedGroup == null
         && !(cause instanceof Cause.OrderedAfter)) {
       return new Step.Advance(
-          next.withPhase(Phase.Moving.beforeFirstCall(handover, null, true)), events);
+          next.withPhase(Phase.Moving.awaitingCall(handover, null, true)), events);
     }
     if (Sequencing.affectsDependentGroups(context.cluster(), context.group().name(), handover)) {
       return new Step.Advance(next, events);

@@ -146,7 +146,7 @@ public interface Addresses {
      */
     record Elsewhere(String detail, @Nullable String outsideTarget) implements Place {
       /** Returns the location of an address that nothing outside the cluster uses. */
-      public static Elsewhere unused(String detail) {
+      public static Elsewhere withoutOutsideTarget(String detail) {
         return new Elsewhere(detail, null);
       }
 

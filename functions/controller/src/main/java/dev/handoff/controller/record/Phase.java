@@ -66,8 +66,11 @@ public sealed interface Phase {
       boolean accepted)
       implements Phase {
 
-    /** Returns the initial state of an address move, before any cloud call has been made. */
-    public static Moving beforeFirstCall(
+    /**
+     * Returns the phase in which the addresses have not arrived, and no call has been accepted or
+     * scheduled for a retry.
+     */
+    public static Moving awaitingCall(
         Handover handover, @Nullable String refusal, boolean overlap) {
       return new Moving(handover, refusal, overlap, null, null, false);
     }

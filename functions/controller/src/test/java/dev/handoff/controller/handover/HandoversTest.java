@@ -35,7 +35,7 @@ class HandoversTest {
 
   private static final Cause BETTER = new Cause.BetterNode("node-b", null, null);
   private static final Cause UNWANTED = new Cause.TargetRoleStopped();
-  private static final Phase MOVING = Phase.Moving.beforeFirstCall(AWAY, null, false);
+  private static final Phase MOVING = Phase.Moving.awaitingCall(AWAY, null, false);
   private static final Phase STARTING = new Phase.Starting(AWAY, NOON, NOON.plusSeconds(9));
   private static final Phase STRANDED = new Phase.PartiallyActive(List.of());
 

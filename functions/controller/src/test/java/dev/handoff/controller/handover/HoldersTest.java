@@ -100,7 +100,7 @@ class HoldersTest {
 
   @Test
   void holderThatReturnsDuringTheMoveIsWaitedFor() {
-    otherRuns(httpd(State.RUNNING)).in(Phase.Moving.beforeFirstCall(AWAY, null, false));
+    otherRuns(httpd(State.RUNNING)).in(Phase.Moving.awaitingCall(AWAY, null, false));
 
     assertInstanceOf(Phase.Releasing.class, scenario.advance().next().phase());
   }

@@ -131,7 +131,7 @@ class LinkEvidenceTest {
   void startOrderThatIsNotStoredYetEndsFailsafe() {
     failsafe();
     var handover = Phase.Handover.start(null, new Cause.FirstStart(), Instant.EPOCH, Duration.ZERO);
-    Phase moving = Phase.Moving.beforeFirstCall(handover, null, true);
+    Phase moving = Phase.Moving.awaitingCall(handover, null, true);
     assignment = assignment.withPhase(moving);
     assertTrue(judge().canTakeGroups());
 

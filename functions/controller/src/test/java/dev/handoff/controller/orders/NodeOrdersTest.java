@@ -58,7 +58,7 @@ class NodeOrdersTest {
   void aNewOwnerWaitsForItsAddresses() {
     assertEquals(
         Role.BACKUP,
-        reported("n1", "boot-1", Phase.Moving.beforeFirstCall(handover(failed()), null, false)));
+        reported("n1", "boot-1", Phase.Moving.awaitingCall(handover(failed()), null, false)));
   }
 
   @Test
@@ -66,7 +66,7 @@ class NodeOrdersTest {
     assertEquals(
         Role.ACTIVE,
         reported(
-            "n1", "boot-1", Phase.Moving.beforeFirstCall(handover(new Cause.Drift()), null, true)));
+            "n1", "boot-1", Phase.Moving.awaitingCall(handover(new Cause.Drift()), null, true)));
   }
 
   @Test

@@ -108,7 +108,7 @@ public final class Samples {
   /** A record during a handover. The next entry's number distinguishes it from others. */
   public static ClusterRecord record(String cluster, long nextEntry) {
     Phase moving =
-        Phase.Moving.beforeFirstCall(
+        Phase.Moving.awaitingCall(
             Phase.Handover.start(
                 "n1", new Cause.ServiceFailed("httpd", "n1", 2, 2), NOON, Duration.ofMillis(312)),
             null,

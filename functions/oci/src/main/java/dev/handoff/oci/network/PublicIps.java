@@ -87,7 +87,8 @@ final class PublicIps extends OciAddressKind<Address.PublicIp> {
       case Available, Unassigned -> new Place.Nowhere();
       case Assigned -> locateAssignedPublicIp(spec, address, ip, scope);
       case Assigning, Unassigning, Provisioning, UnknownEnumValue ->
-          Place.Elsewhere.unused("no fixed target, because " + PublicIpStep.describeState(ip));
+          Place.Elsewhere.withoutOutsideTarget(
+              "no fixed target, because " + PublicIpStep.describeState(ip));
       case Terminating, Terminated -> new Place.Unreadable(PublicIpStep.describeState(ip));
     };
   }
@@ -111,7 +112,7 @@ final class PublicIps extends OciAddressKind<Address.PublicIp> {
   private static Place locateByBoundPrivateIp(
       ClusterSpec spec, Address.PublicIp address, IpObject boundIp) {
     if (boundIp.vnic() == null) {
-      return Place.Elsewhere.unused(boundIp.address() + ", which is at no VNIC");
+      return Place.Elsewhere.withoutOutsideTarget(boundIp.address() + ", which is at no VNIC");
     }
     Place place = AddressKind.placeOfInterface(spec, boundIp.vnic());
     boolean matchesSpec =
@@ -120,7 +121,8 @@ final class PublicIps extends OciAddressKind<Address.PublicIp> {
             : address.privateIp().equals(boundIp.address());
     return matchesSpec || !(place instanceof Place.AtNode(String node))
         ? place
-        : Place.Elsewhere.unused("%s, but bound to %s".formatted(node, boundIp.address()));
+        : Place.Elsewhere.withoutOutsideTarget(
+            "%s, but bound to %s".formatted(node, boundIp.address()));
   }
 
   private OciResult<IpObject> readPrivateIp(String privateIpId, RetryScope scope) {

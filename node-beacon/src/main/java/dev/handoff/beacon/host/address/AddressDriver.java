@@ -98,7 +98,7 @@ public final class AddressDriver implements ServiceDriver {
                   .awaitInterface(parseAddress(addressSpec), Nic::all, dhcpTimeout, task)
                   .orElse(null);
       if (nic == null && !addressSpec.loopback()) {
-        return TaskResult.Failed.needingRestart(
+        return TaskResult.Failed.of(
             "no interface of this machine has an address of its own in the network of %s: name one as 'interface' in beacon.yaml"
                 .formatted(addressSpec.address()));
       }
@@ -119,7 +119,7 @@ public final class AddressDriver implements ServiceDriver {
       }
       return outcome;
     } catch (IOException e) {
-      return TaskResult.Failed.needingRestart("the interfaces cannot be read: " + e.getMessage());
+      return TaskResult.Failed.of("the interfaces cannot be read: " + e.getMessage());
     }
   }
 
@@ -142,7 +142,7 @@ public final class AddressDriver implements ServiceDriver {
       routing.updateInBackground();
       return nic.isEmpty() ? TaskResult.OK : outcome;
     } catch (IOException e) {
-      return TaskResult.Failed.needingRestart("the interfaces cannot be read: " + e.getMessage());
+      return TaskResult.Failed.of("the interfaces cannot be read: " + e.getMessage());
     } finally {
       Nic.ADDRESS_CHANGE_LOCK.unlock();
     }
@@ -213,7 +213,7 @@ public final class AddressDriver implements ServiceDriver {
       throws InterruptedException {
     String refusalReason = removalBlocker(nic, address);
     if (refusalReason != null) {
-      return TaskResult.Failed.needingRestart(refusalReason);
+      return TaskResult.Failed.of(refusalReason);
     }
     String network = address.getHostAddress() + "/" + nic.prefixLengthOf(address);
     return toFailedTaskResult(
@@ -238,7 +238,7 @@ public final class AddressDriver implements ServiceDriver {
   }
 
   private static TaskResult okOrFailed(@Nullable String errorMessage) {
-    return errorMessage == null ? TaskResult.OK : TaskResult.Failed.needingRestart(errorMessage);
+    return errorMessage == null ? TaskResult.OK : TaskResult.Failed.of(errorMessage);
   }
 
   /**
@@ -343,8 +343,8 @@ public final class AddressDriver implements ServiceDriver {
 
   private static TaskResult toFailedTaskResult(Result commandResult) {
     return switch (commandResult) {
-      case Result.Exited r -> TaskResult.Failed.needingRestart("ip " + r.describe());
-      case Result.NotRun r -> TaskResult.Failed.needingRestart("ip cannot be run: " + r.reason());
+      case Result.Exited r -> TaskResult.Failed.of("ip " + r.describe());
+      case Result.NotRun r -> TaskResult.Failed.of("ip cannot be run: " + r.reason());
     };
   }
 

@@ -88,7 +88,7 @@ public final class BackupChecks {
     try {
       return check.get(TIMEOUT.plus(KILL_TIMEOUT).toNanos(), TimeUnit.NANOSECONDS);
     } catch (TimeoutException _) {
-      return TaskResult.Failed.needingRestart(TIMEOUT_MESSAGE + ", and cannot be killed");
+      return TaskResult.Failed.of(TIMEOUT_MESSAGE + ", and cannot be killed");
     } catch (ExecutionException e) {
       throw new IllegalStateException("the backup check of " + service.name(), e.getCause());
     }
@@ -98,11 +98,11 @@ public final class BackupChecks {
       throws InterruptedException {
     String violation = driver.allowListViolation(service);
     if (violation != null) {
-      return TaskResult.Failed.needingRestart(violation);
+      return TaskResult.Failed.of(violation);
     }
     Optional<String> installationProblem = driver.findInstallationProblem(service, task);
     if (installationProblem.isPresent()) {
-      return TaskResult.Failed.needingRestart(installationProblem.get());
+      return TaskResult.Failed.of(installationProblem.get());
     }
     return service.backupCheck().isEmpty() || skipReason(service) != null
         ? TaskResult.OK
@@ -136,12 +136,10 @@ public final class BackupChecks {
   private TaskResult runBackupCheckCommand(Service service, Task task) throws InterruptedException {
     return switch (commands.run(service.backupCheck(), task)) {
       case CommandRun.Result.Exited r when r.code() == 0 -> new TaskResult.Ok(r.warning());
-      case CommandRun.Result.Exited _ when task.isKilled() ->
-          TaskResult.Failed.needingRestart(TIMEOUT_MESSAGE);
-      case CommandRun.Result.Exited r ->
-          TaskResult.Failed.needingRestart("backup-check " + r.describe());
+      case CommandRun.Result.Exited _ when task.isKilled() -> TaskResult.Failed.of(TIMEOUT_MESSAGE);
+      case CommandRun.Result.Exited r -> TaskResult.Failed.of("backup-check " + r.describe());
       case CommandRun.Result.NotRun r ->
-          TaskResult.Failed.needingRestart("backup-check cannot be run: " + r.reason());
+          TaskResult.Failed.of("backup-check cannot be run: " + r.reason());
     };
   }
 }

@@ -64,7 +64,7 @@ public final class CommandDriver implements ServiceDriver {
       case Result.Exited r ->
           r.code() == 0
               ? new TaskResult.Ok(r.warning())
-              : TaskResult.Failed.needingRestart("monitor " + r.describe());
+              : TaskResult.Failed.of("monitor " + r.describe());
       case Result.NotRun r -> new TaskResult.Unknown("monitor cannot be run: " + r.reason());
     };
   }
@@ -87,9 +87,8 @@ public final class CommandDriver implements ServiceDriver {
 
   private static TaskResult toTaskResult(Result result) {
     return switch (result) {
-      case Result.Exited r ->
-          r.code() == 0 ? TaskResult.OK : TaskResult.Failed.needingRestart(r.describe());
-      case Result.NotRun r -> TaskResult.Failed.needingRestart("cannot be run: " + r.reason());
+      case Result.Exited r -> r.code() == 0 ? TaskResult.OK : TaskResult.Failed.of(r.describe());
+      case Result.NotRun r -> TaskResult.Failed.of("cannot be run: " + r.reason());
     };
   }
 

@@ -103,7 +103,7 @@ public final class SupervisedDriver implements ServiceDriver {
     // report a problem only as an exit code.
     String refusalReason = refusalReason(service);
     if (refusalReason != null) {
-      return TaskResult.Failed.needingRestart(refusalReason);
+      return TaskResult.Failed.of(refusalReason);
     }
     CompletableFuture<TaskResult> started = new CompletableFuture<>();
     Background.run(() -> startAndSuperviseProcess(service, task, started));
@@ -129,13 +129,13 @@ public final class SupervisedDriver implements ServiceDriver {
       if (daemonizedServices.remove(service.name())
           && process.waitFor(waitMillis, TimeUnit.MILLISECONDS)
           && detectDaemonization(process, service)) {
-        startResult.complete(TaskResult.Failed.needingRestart(DAEMONIZED_MESSAGE));
+        startResult.complete(TaskResult.Failed.of(DAEMONIZED_MESSAGE));
         return;
       }
       startResult.complete(TaskResult.OK);
       awaitAndReportChildExit(process, service, task);
     } catch (IOException e) {
-      startResult.complete(TaskResult.Failed.needingRestart(String.valueOf(e.getMessage())));
+      startResult.complete(TaskResult.Failed.of(String.valueOf(e.getMessage())));
     } catch (InterruptedException | RuntimeException | LinkageError e) {
       if (!startResult.completeExceptionally(e)) {
         throw new IllegalStateException("cannot watch " + service.name(), e);
@@ -155,7 +155,7 @@ public final class SupervisedDriver implements ServiceDriver {
     tree.terminate();
     task.onKill(tree::kill);
     if (!awaitProcessTreeExit(tree, task)) {
-      return TaskResult.Failed.needingRestart(
+      return TaskResult.Failed.of(
           "process " + knownPid.get().pid() + " does not end, even when killed");
     }
     state.clearServicePid(service.name());
@@ -166,7 +166,7 @@ public final class SupervisedDriver implements ServiceDriver {
   public TaskResult check(Service service, Task task) {
     return state.findServicePid(service.name()).map(SupervisedPid::isAlive).orElse(false)
         ? TaskResult.OK
-        : TaskResult.Failed.needingRestart("not running");
+        : TaskResult.Failed.of("not running");
   }
 
   @Override

@@ -60,7 +60,7 @@ final class DnsCheck {
                 sendDnsQuery(new InetSocketAddress(address, check.port()), query, attemptTimeout);
             return evaluateResponse(query, response, expected);
           } catch (WireParseException _) {
-            return TaskResult.Failed.needingRestart("sent an invalid DNS response");
+            return TaskResult.Failed.of("sent an invalid DNS response");
           }
         });
   }
@@ -95,10 +95,10 @@ final class DnsCheck {
 
   private TaskResult evaluateResponse(Message query, Message response, @Nullable Record expected) {
     if (!isResponseToQuery(query, response)) {
-      return TaskResult.Failed.needingRestart("sent an invalid DNS response");
+      return TaskResult.Failed.of("sent an invalid DNS response");
     }
     if (response.getRcode() != Rcode.NOERROR) {
-      return TaskResult.Failed.needingRestart(
+      return TaskResult.Failed.of(
           "answered " + Rcode.string(response.getRcode()) + " for " + check.name());
     }
     // Compare only the type and data of the records, because records that are reached through a
@@ -109,12 +109,11 @@ final class DnsCheck {
             .toList();
     String recordDescription = check.recordType() + " record for " + check.name();
     if (records.isEmpty()) {
-      return TaskResult.Failed.needingRestart("has no " + recordDescription);
+      return TaskResult.Failed.of("has no " + recordDescription);
     }
     return expected == null
             || records.stream().anyMatch(each -> expected.equals(each.withName(expected.getName())))
         ? TaskResult.OK
-        : TaskResult.Failed.needingRestart(
-            "has no " + recordDescription + " with " + check.answer());
+        : TaskResult.Failed.of("has no " + recordDescription + " with " + check.answer());
   }
 }

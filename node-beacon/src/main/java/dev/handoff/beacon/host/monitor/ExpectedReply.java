@@ -39,8 +39,7 @@ final class ExpectedReply {
     // Enable DOTALL mode, because in binary data '.' must also match the bytes that end a line.
     return switch (BodySearch.find("(?s)" + pattern, text, remainingTime().dividedBy(2), task)) {
       case FOUND -> TaskResult.OK;
-      case NOT_FOUND ->
-          TaskResult.Failed.needingRestart("sent a reply that does not match " + pattern);
+      case NOT_FOUND -> TaskResult.Failed.of("sent a reply that does not match " + pattern);
       case GIVEN_UP, UNUSABLE ->
           new TaskResult.Unknown(pattern + " cannot be searched for in its reply");
     };
@@ -67,7 +66,7 @@ final class ExpectedReply {
 
   private TaskResult readUntilMatch(InputStream in) throws IOException {
     byte[] reply = new byte[MonitorRun.MAX_REPLY_BYTES];
-    TaskResult result = TaskResult.Failed.needingRestart("closed the connection without a reply");
+    TaskResult result = TaskResult.Failed.of("closed the connection without a reply");
     for (int length = 0; length < reply.length && result instanceof TaskResult.Failed; ) {
       int count = in.read(reply, length, reply.length - length);
       if (count < 0) {

@@ -86,7 +86,7 @@ record HaproxyCheck(List<CliSocket> sockets) {
     }
     return switch (MonitorRun.selectErrorToReport(errors)) {
       case TaskResult.Failed _ when sockets.size() > 1 ->
-          TaskResult.Failed.needingRestart(
+          TaskResult.Failed.of(
               "accepts no connection on %s or another usual socket"
                   .formatted(sockets.getFirst().path()));
       case TaskResult other -> other;

@@ -161,10 +161,10 @@ final class HttpCheck {
   private TaskResult readAndEvaluateResponse(HttpURLConnection connection) throws IOException {
     int status = connection.getResponseCode();
     if (status < 0) {
-      return TaskResult.Failed.needingRestart("sent an invalid HTTP response");
+      return TaskResult.Failed.of("sent an invalid HTTP response");
     }
     if (!check.acceptsStatus(status)) {
-      return TaskResult.Failed.needingRestart("answered status " + status);
+      return TaskResult.Failed.of("answered status " + status);
     }
     return check.body() == null
         ? TaskResult.OK
@@ -188,7 +188,7 @@ final class HttpCheck {
         pattern, body, Duration.ofNanos(Math.max(0, remainingNanos / 2)), task)) {
       case FOUND -> TaskResult.OK;
       case NOT_FOUND ->
-          TaskResult.Failed.needingRestart(
+          TaskResult.Failed.of(
               "answered status " + status + ", but its body has nothing that matches " + pattern);
       case GIVEN_UP ->
           new TaskResult.Unknown("the search for " + pattern + " in its body took too long");

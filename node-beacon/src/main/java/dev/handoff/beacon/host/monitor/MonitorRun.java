@@ -152,9 +152,7 @@ public final class MonitorRun {
   static TaskResult checkCommand(Check.Command check, Task task) throws InterruptedException {
     return switch (CommandRun.run(check.command(), task)) {
       case Result.Exited r ->
-          r.code() == 0
-              ? new TaskResult.Ok(r.warning())
-              : TaskResult.Failed.needingRestart(r.describe());
+          r.code() == 0 ? new TaskResult.Ok(r.warning()) : TaskResult.Failed.of(r.describe());
       case Result.NotRun r -> new TaskResult.Unknown("cannot be run: " + r.reason());
     };
   }
@@ -168,7 +166,7 @@ public final class MonitorRun {
       return TaskResult.timedOut(timeout);
     }
     if (e instanceof ConnectException) {
-      return TaskResult.Failed.needingRestart(describeError(e));
+      return TaskResult.Failed.of(describeError(e));
     }
     boolean localError =
         hasCause(e, CertificateException.class)
@@ -176,7 +174,7 @@ public final class MonitorRun {
             || messageContains(e, "Operation not permitted");
     return localError
         ? new TaskResult.Unknown(describeError(e))
-        : TaskResult.Failed.needingRestart(describeError(e));
+        : TaskResult.Failed.of(describeError(e));
   }
 
   /**
@@ -257,7 +255,7 @@ public final class MonitorRun {
       Check.AnyOf anyOf, Monitor monitor, OwnCheck ownCheck, Task task)
       throws InterruptedException {
     Duration attemptTimeout = monitor.timeout().dividedBy(anyOf.checks().size());
-    TaskResult result = TaskResult.Failed.needingRestart("no target");
+    TaskResult result = TaskResult.Failed.of("no target");
     for (Check check : anyOf.checks()) {
       TaskResult checkResult =
           run(

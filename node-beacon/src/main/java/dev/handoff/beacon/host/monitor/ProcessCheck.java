@@ -63,14 +63,14 @@ final class ProcessCheck {
         head = new String(in.readNBytes(MAX_PID_FILE_BYTES), StandardCharsets.US_ASCII);
       }
     } catch (NoSuchFileException e) {
-      return TaskResult.Failed.needingRestart("there is no " + file);
+      return TaskResult.Failed.of("there is no " + file);
     } catch (IOException | InvalidPathException e) {
       return new TaskResult.Unknown(file + " cannot be read: " + e);
     }
     Matcher pid = PID.matcher(head.lines().findFirst().orElse(""));
     return pid.matches()
         ? checkProcessOfPidFile(check, Long.parseLong(pid.group(1)), fileModifiedAt)
-        : TaskResult.Failed.needingRestart(file + " names no process in its first line");
+        : TaskResult.Failed.of(file + " names no process in its first line");
   }
 
   private static TaskResult checkProcessOfPidFile(
@@ -79,25 +79,24 @@ final class ProcessCheck {
     Optional<ProcessStat> found = ProcessStat.read(pid);
     if (found.isEmpty()) {
       return canSeeOtherUsersProcesses()
-          ? TaskResult.Failed.needingRestart(subject + " is gone: the file is stale")
+          ? TaskResult.Failed.of(subject + " is gone: the file is stale")
           : new TaskResult.Unknown(
               subject + " is not visible: /proc hides the processes of other users");
     }
     ProcessStat stat = found.get();
     if (stat.isDead()) {
-      return TaskResult.Failed.needingRestart(
-          subject + " has died, and its parent has not noticed (a zombie)");
+      return TaskResult.Failed.of(subject + " has died, and its parent has not noticed (a zombie)");
     }
     if (check.name() != null) {
       return processHasName(check.name(), pid, stat)
           ? TaskResult.OK
-          : TaskResult.Failed.needingRestart(
+          : TaskResult.Failed.of(
               subject + " is another one: it is called " + stat.name() + ", not " + check.name());
     }
     return BootTime.earliestStart(stat.startedTicks())
             .minus(CLOCK_TOLERANCE)
             .isAfter(fileModifiedAt)
-        ? TaskResult.Failed.needingRestart(
+        ? TaskResult.Failed.of(
             subject
                 + " is another one ("
                 + stat.name()
@@ -129,8 +128,7 @@ final class ProcessCheck {
     if (!canSeeOtherUsersProcesses()) {
       return new TaskResult.Unknown("/proc hides the processes of other users");
     }
-    return TaskResult.Failed.needingRestart(
-        describeMissingProcesses(check, aliveCount, zombieCount));
+    return TaskResult.Failed.of(describeMissingProcesses(check, aliveCount, zombieCount));
   }
 
   private static String describeMissingProcesses(

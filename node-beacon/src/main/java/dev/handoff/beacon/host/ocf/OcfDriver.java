@@ -109,7 +109,7 @@ public final class OcfDriver implements ServiceDriver {
     OcfAgent agent = OcfAgent.of(service, allowList.agentRoot());
     String refusalReason = refusalReason(service);
     if (refusalReason != null) {
-      return TaskResult.Failed.needingRestart(refusalReason);
+      return TaskResult.Failed.of(refusalReason);
     }
     Map<String, String> environment =
         agent.environment(service, Duration.ZERO, service.startTimeout());
@@ -121,9 +121,7 @@ public final class OcfDriver implements ServiceDriver {
     if (agentResult.exit() == OcfExit.NOT_INSTALLED) {
       notInstalledServices.add(service.name());
     }
-    return agentResult.isSuccess()
-        ? TaskResult.OK
-        : TaskResult.Failed.needingRestart(agentResult.message());
+    return agentResult.isSuccess() ? TaskResult.OK : TaskResult.Failed.of(agentResult.message());
   }
 
   /**
@@ -143,7 +141,7 @@ public final class OcfDriver implements ServiceDriver {
     boolean isStopped =
         monitorResult.exit() == OcfExit.NOT_RUNNING
             || (neverRan && monitorResult.exit() == OcfExit.NOT_INSTALLED);
-    return isStopped ? TaskResult.OK : TaskResult.Failed.needingRestart(agentResult.message());
+    return isStopped ? TaskResult.OK : TaskResult.Failed.of(agentResult.message());
   }
 
   @Override
@@ -154,9 +152,7 @@ public final class OcfDriver implements ServiceDriver {
     if (agentResult.exit() == null) {
       return new TaskResult.Unknown(agentResult.message());
     }
-    return agentResult.isSuccess()
-        ? TaskResult.OK
-        : TaskResult.Failed.needingRestart(agentResult.message());
+    return agentResult.isSuccess() ? TaskResult.OK : TaskResult.Failed.of(agentResult.message());
   }
 
   /**

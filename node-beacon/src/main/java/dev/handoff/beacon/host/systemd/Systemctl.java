@@ -56,10 +56,8 @@ final class Systemctl {
 
   static TaskResult toTaskResult(Result result) {
     return switch (result) {
-      case Result.Exited r ->
-          r.code() == 0 ? TaskResult.OK : TaskResult.Failed.needingRestart(r.describe());
-      case Result.NotRun r ->
-          TaskResult.Failed.needingRestart("systemctl cannot be run: " + r.reason());
+      case Result.Exited r -> r.code() == 0 ? TaskResult.OK : TaskResult.Failed.of(r.describe());
+      case Result.NotRun r -> TaskResult.Failed.of("systemctl cannot be run: " + r.reason());
     };
   }
 

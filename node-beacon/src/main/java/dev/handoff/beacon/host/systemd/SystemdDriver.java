@@ -198,9 +198,7 @@ public final class SystemdDriver implements ServiceDriver {
       return started;
     }
     String reason = Systemctl.readLoggedFailureReason(systemctl.show(unit, task).unit());
-    return reason.isEmpty()
-        ? started
-        : TaskResult.Failed.needingRestart("did not start: " + reason);
+    return reason.isEmpty() ? started : TaskResult.Failed.of("did not start: " + reason);
   }
 
   /**
@@ -226,7 +224,7 @@ public final class SystemdDriver implements ServiceDriver {
     try {
       TaskResult result = systemctl.run(job, unitName(service), "start");
       return job.isKilled() && !task.isKilled()
-          ? TaskResult.Failed.needingRestart(
+          ? TaskResult.Failed.of(
               "did not start within its start-timeout of %s, and systemd is stopping it"
                   .formatted(Durations.format(service.startTimeout())))
           : result;
@@ -256,7 +254,7 @@ public final class SystemdDriver implements ServiceDriver {
     units.flags().blockStart(unit);
     String releaseError = updateDropInsAndReload(() -> units.releaseIfShuttingDown(unit));
     if (releaseError != null) {
-      return TaskResult.Failed.needingRestart("cannot be given back to systemd: " + releaseError);
+      return TaskResult.Failed.of("cannot be given back to systemd: " + releaseError);
     }
     // If the task is killed, kill the unit's processes instead of systemctl. This completes the
     // stop job, so systemctl returns too.

@@ -19,7 +19,7 @@ public sealed interface TaskResult {
 
   /** Returns the failure of a check that has not ended within its monitor's timeout. */
   static TaskResult timedOut(Duration timeout) {
-    return Failed.needingRestart("no answer within its timeout of " + Durations.format(timeout));
+    return Failed.of("no answer within its timeout of " + Durations.format(timeout));
   }
 
   /**
@@ -32,8 +32,8 @@ public sealed interface TaskResult {
 
   /** The task ran and failed. */
   record Failed(String detail, Recovery recovery) implements TaskResult {
-    /** Returns a failure from which the service recovers by a restart. */
-    public static Failed needingRestart(String detail) {
+    /** Returns a failure with the default recovery, which is a restart. */
+    public static Failed of(String detail) {
       return new Failed(detail, Recovery.RESTART);
     }
   }

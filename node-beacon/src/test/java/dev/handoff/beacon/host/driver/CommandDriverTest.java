@@ -59,9 +59,7 @@ class CommandDriverTest {
     assertEquals(new InspectionResult.Runs(), driver.inspect(service, new Task(4)));
 
     assertEquals(TaskResult.OK, driver.stop(service, new Task(5)));
-    assertEquals(
-        TaskResult.Failed.needingRestart("monitor exited with 7"),
-        driver.check(service, new Task(6)));
+    assertEquals(TaskResult.Failed.of("monitor exited with 7"), driver.check(service, new Task(6)));
   }
 
   @Test
@@ -81,8 +79,7 @@ class CommandDriverTest {
     Service service = commands("echo no licence; exit 5", "true", "true");
 
     assertEquals(
-        TaskResult.Failed.needingRestart("exited with 5: no licence"),
-        driver.start(service, new Task(1)));
+        TaskResult.Failed.of("exited with 5: no licence"), driver.start(service, new Task(1)));
   }
 
   @Test
@@ -91,8 +88,7 @@ class CommandDriverTest {
     Service running = commands("true", "exit 1", "exit 0");
 
     assertEquals(TaskResult.OK, driver.stop(stopped, new Task(1)));
-    assertEquals(
-        TaskResult.Failed.needingRestart("exited with 1"), driver.stop(running, new Task(2)));
+    assertEquals(TaskResult.Failed.of("exited with 1"), driver.stop(running, new Task(2)));
   }
 
   @Test
@@ -114,7 +110,7 @@ class CommandDriverTest {
     task.kill();
 
     assertEquals(
-        TaskResult.Failed.needingRestart("killed by SIGKILL"),
+        TaskResult.Failed.of("killed by SIGKILL"),
         driver.start(commands("exec sleep 1000", "true", "true"), task));
   }
 

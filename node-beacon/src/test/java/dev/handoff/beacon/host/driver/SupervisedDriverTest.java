@@ -67,10 +67,9 @@ class SupervisedDriverTest {
   void saysWhyAProcessCannotBeStarted() throws Exception {
     Service missing = Plans.process("web", List.of("/no/such/program"));
 
+    assertEquals(TaskResult.Failed.of("there is no program /no/such/program"), start(missing));
     assertEquals(
-        TaskResult.Failed.needingRestart("there is no program /no/such/program"), start(missing));
-    assertEquals(
-        TaskResult.Failed.needingRestart("there is no program nosuchprogram"),
+        TaskResult.Failed.of("there is no program nosuchprogram"),
         start(Plans.process("web", List.of("nosuchprogram"))));
   }
 
@@ -79,8 +78,7 @@ class SupervisedDriverTest {
     start(sh("echo one; echo two >&2; echo three; echo four; exit 3"));
 
     assertEquals(new Exits.Exit(1, "exited with 3: two | three | four"), exits.await());
-    assertEquals(
-        TaskResult.Failed.needingRestart("not running"), driver.check(sh(""), new Task(2)));
+    assertEquals(TaskResult.Failed.of("not running"), driver.check(sh(""), new Task(2)));
   }
 
   @Test

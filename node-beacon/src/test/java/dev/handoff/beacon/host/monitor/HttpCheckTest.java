@@ -65,7 +65,7 @@ class HttpCheckTest {
     status = answered;
 
     assertEquals(
-        TaskResult.Failed.needingRestart("answered status " + answered),
+        TaskResult.Failed.of("answered status " + answered),
         run(http(statuses(200, 299, 304, 304), null)));
   }
 
@@ -96,7 +96,7 @@ class HttpCheckTest {
     body = "It works!";
 
     assertEquals(
-        TaskResult.Failed.needingRestart(
+        TaskResult.Failed.of(
             "answered status 200, but its body has nothing that matches " + STATUS_PAGE),
         run(http(List.of(), STATUS_PAGE)));
   }

@@ -43,7 +43,7 @@ class MonitorRunTest {
   @ParameterizedTest
   @ValueSource(ints = {400, 404, 500, 503})
   void failsOnErrorStatus(int status) throws Exception {
-    assertEquals(TaskResult.Failed.needingRestart("answered status " + status), answering(status));
+    assertEquals(TaskResult.Failed.of("answered status " + status), answering(status));
   }
 
   @Test
@@ -87,7 +87,7 @@ class MonitorRunTest {
       run(Check.Tcp.connectOnly("127.0.0.1", server.getLocalPort()), TIMEOUT);
 
       assertEquals(
-          TaskResult.Failed.needingRestart("no answer within its timeout of 100ms"),
+          TaskResult.Failed.of("no answer within its timeout of 100ms"),
           fromOutside(server.getLocalPort(), Duration.ofMillis(100)));
     }
   }
@@ -129,7 +129,7 @@ class MonitorRunTest {
       Check check = Check.Http.ofUrl(local(mute.getLocalPort()));
 
       assertEquals(
-          TaskResult.Failed.needingRestart("no answer within its timeout of 400ms"),
+          TaskResult.Failed.of("no answer within its timeout of 400ms"),
           run(check, Duration.ofMillis(400)));
     }
   }
@@ -169,9 +169,9 @@ class MonitorRunTest {
   @Test
   void judgesACommandByItsExitCode() throws Exception {
     assertEquals(TaskResult.OK, run(sh("exit 0"), TIMEOUT));
-    assertEquals(TaskResult.Failed.needingRestart("exited with 7"), run(sh("exit 7"), TIMEOUT));
+    assertEquals(TaskResult.Failed.of("exited with 7"), run(sh("exit 7"), TIMEOUT));
     assertEquals(
-        TaskResult.Failed.needingRestart("exited with 1: disk full"),
+        TaskResult.Failed.of("exited with 1: disk full"),
         run(sh("echo disk full; exit 1"), TIMEOUT));
   }
 

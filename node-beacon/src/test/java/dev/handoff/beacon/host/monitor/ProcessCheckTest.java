@@ -50,7 +50,7 @@ class ProcessCheckTest {
     Path file = folder.resolve("gone.pid");
 
     assertEquals(
-        TaskResult.Failed.needingRestart("there is no " + file),
+        TaskResult.Failed.of("there is no " + file),
         ProcessCheck.checkPidFile(new Check.PidFile(file.toString(), null)));
   }
 
@@ -77,8 +77,7 @@ class ProcessCheckTest {
     process.destroyForcibly().waitFor();
 
     assertEquals(
-        TaskResult.Failed.needingRestart(
-            "the process of %s is gone: the file is stale".formatted(file())),
+        TaskResult.Failed.of("the process of %s is gone: the file is stale".formatted(file())),
         pidFile(process.pid() + "\n", null));
   }
 
@@ -112,7 +111,7 @@ class ProcessCheckTest {
 
     assertEquals(TaskResult.OK, pidFile(pid + "\n", "sleep"));
     assertEquals(
-        TaskResult.Failed.needingRestart(
+        TaskResult.Failed.of(
             "the process of %s is another one: it is called sleep, not haproxy".formatted(file())),
         pidFile(pid + "\n", "haproxy"));
   }
@@ -145,7 +144,7 @@ class ProcessCheckTest {
     assertEquals(TaskResult.OK, processes("hf-counted", 1));
     assertEquals(TaskResult.OK, processes("hf-counted", 2));
     assertEquals(
-        TaskResult.Failed.needingRestart("2 processes are called hf-counted, at least 3 should be"),
+        TaskResult.Failed.of("2 processes are called hf-counted, at least 3 should be"),
         processes("hf-counted", 3));
   }
 
@@ -167,9 +166,7 @@ class ProcessCheckTest {
 
   @Test
   void failsWithoutAnyProcessOfTheName() {
-    assertEquals(
-        TaskResult.Failed.needingRestart("no process is called hf-nobody"),
-        processes("hf-nobody", 1));
+    assertEquals(TaskResult.Failed.of("no process is called hf-nobody"), processes("hf-nobody", 1));
     assertInstanceOf(TaskResult.Failed.class, processes("hf-nob", 1));
   }
 
@@ -180,8 +177,7 @@ class ProcessCheckTest {
     await("a zombie").until(() -> dead(parent) != 0);
 
     assertEquals(
-        TaskResult.Failed.needingRestart(
-            "no process is called hf-zombie (and 1 that died: zombies)"),
+        TaskResult.Failed.of("no process is called hf-zombie (and 1 that died: zombies)"),
         processes("hf-zombie", 1));
   }
 
@@ -192,8 +188,7 @@ class ProcessCheckTest {
     Files.writeString(name, "hf-itself");
     try {
       assertEquals(
-          TaskResult.Failed.needingRestart("no process is called hf-itself"),
-          processes("hf-itself", 1));
+          TaskResult.Failed.of("no process is called hf-itself"), processes("hf-itself", 1));
     } finally {
       Files.writeString(name, former);
     }

@@ -40,7 +40,7 @@ class SocketChecksTest {
 
   private static final Duration SHORT = Duration.ofMillis(100);
   private static final TaskResult SILENT =
-      TaskResult.Failed.needingRestart("no answer within its timeout of 100ms");
+      TaskResult.Failed.of("no answer within its timeout of 100ms");
   private static final String INFO = "Name: HAProxy\nVersion: 2.6.12\n\n";
 
   @TempDir Path folder;
@@ -76,7 +76,7 @@ class SocketChecksTest {
     var _ = answer(unix("other"), "secret");
 
     assertEquals(
-        TaskResult.Failed.needingRestart("sent a reply that does not match Name: HAProxy"),
+        TaskResult.Failed.of("sent a reply that does not match Name: HAProxy"),
         run(new Check.Haproxy(path("other")), LONG));
   }
 
@@ -116,7 +116,7 @@ class SocketChecksTest {
     var _ = answer(server);
 
     assertEquals(
-        TaskResult.Failed.needingRestart("closed the connection without a reply"),
+        TaskResult.Failed.of("closed the connection without a reply"),
         run(expecting("^220", server), LONG));
   }
 
@@ -126,7 +126,7 @@ class SocketChecksTest {
     var _ = answer(server, "x".repeat(MonitorRun.MAX_REPLY_BYTES) + "220");
 
     assertEquals(
-        TaskResult.Failed.needingRestart("sent a reply that does not match 220"),
+        TaskResult.Failed.of("sent a reply that does not match 220"),
         run(expecting("220", server), LONG));
   }
 
@@ -164,8 +164,7 @@ class SocketChecksTest {
           });
       Check check = new Check.Dns("127.0.0.1", echo.socket().getLocalPort(), "x.test", "A", null);
 
-      assertEquals(
-          TaskResult.Failed.needingRestart("sent an invalid DNS response"), run(check, LONG));
+      assertEquals(TaskResult.Failed.of("sent an invalid DNS response"), run(check, LONG));
     }
   }
 

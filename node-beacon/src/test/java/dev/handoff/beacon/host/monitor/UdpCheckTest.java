@@ -47,14 +47,14 @@ class UdpCheckTest {
     echoOnce();
 
     assertEquals(
-        TaskResult.Failed.needingRestart("sent a reply that does not match pong"),
+        TaskResult.Failed.of("sent a reply that does not match pong"),
         run("ping", "pong", TIMEOUT));
   }
 
   @Test
   void silenceFails() {
     assertEquals(
-        TaskResult.Failed.needingRestart("no answer within its timeout of 100ms"),
+        TaskResult.Failed.of("no answer within its timeout of 100ms"),
         run("ping", null, Duration.ofMillis(100)));
   }
 
@@ -62,7 +62,7 @@ class UdpCheckTest {
   void aClosedPortFailsWithoutWaiting() {
     server.close();
 
-    assertEquals(TaskResult.Failed.needingRestart("nothing listens"), run("ping", null, TIMEOUT));
+    assertEquals(TaskResult.Failed.of("nothing listens"), run("ping", null, TIMEOUT));
   }
 
   private void echoOnce() {

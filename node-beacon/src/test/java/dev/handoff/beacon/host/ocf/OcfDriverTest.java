@@ -116,7 +116,7 @@ class OcfDriverTest {
     TaskResult outcome = strict.start(service(), new Task(1));
 
     assertEquals(
-        TaskResult.Failed.needingRestart(
+        TaskResult.Failed.of(
             "the beacon.yaml of this machine does not allow agent test:agent: add it to 'agents'"
                 + " of 'allow' in beacon_settings, and enroll again"),
         outcome);
@@ -132,7 +132,7 @@ class OcfDriverTest {
     OcfDriver strict = new OcfDriver(state, allowing(AGENT, others));
 
     assertEquals(
-        TaskResult.Failed.needingRestart(
+        TaskResult.Failed.of(
             "the beacon.yaml of this machine does not allow web to set folder: add folder=VALUE to"
                 + " 'parameters' of 'allow' in beacon_settings, and enroll again"),
         strict.start(service(), new Task(1)));
@@ -205,7 +205,7 @@ class OcfDriverTest {
     Files.writeString(folder.resolve("words-stop"), "it holds on\n");
 
     assertEquals(
-        TaskResult.Failed.needingRestart("test:agent failed (1): it holds on"),
+        TaskResult.Failed.of("test:agent failed (1): it holds on"),
         driver.stop(service(), new Task(1)));
   }
 
@@ -216,7 +216,7 @@ class OcfDriverTest {
     Files.writeString(folder.resolve("words-monitor"), text);
 
     assertEquals(
-        TaskResult.Failed.needingRestart(
+        TaskResult.Failed.of(
             "test:agent says that the service does not run (7): No process state file found"),
         driver.check(service(), new Task(1)));
   }
@@ -227,8 +227,7 @@ class OcfDriverTest {
     Files.writeString(folder.resolve("words-start"), "ocf-exit-reason:no configfile\n");
 
     assertEquals(
-        TaskResult.Failed.needingRestart(
-            "test:agent is not configured as it needs to be (6): no configfile"),
+        TaskResult.Failed.of("test:agent is not configured as it needs to be (6): no configfile"),
         driver.start(service(), new Task(1)));
   }
 

@@ -72,7 +72,7 @@ class SystemdDriverTest {
                 + " *) echo failed; exit 3;; esac");
 
     assertEquals(
-        TaskResult.Failed.needingRestart(
+        TaskResult.Failed.of(
             "unit is failed, result signal, its main process was killed by SIGKILL"),
         driver.check(HTTPD, new Task(1)));
   }
@@ -175,7 +175,7 @@ class SystemdDriverTest {
     SystemdDriver driver = systemctl("echo Unit httpd.service not found. >&2; exit 5");
 
     assertEquals(
-        TaskResult.Failed.needingRestart("exited with 5: Unit httpd.service not found."),
+        TaskResult.Failed.of("exited with 5: Unit httpd.service not found."),
         driver.start(HTTPD, new Task(1)));
   }
 

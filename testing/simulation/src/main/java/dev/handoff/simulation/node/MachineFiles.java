@@ -24,6 +24,6 @@ public final class MachineFiles {
 
   /** Returns the result of a backup check. */
   TaskResult check() {
-    return broken ? TaskResult.Failed.needingRestart("simulated: unknown keyword") : TaskResult.OK;
+    return broken ? TaskResult.Failed.of("simulated: unknown keyword") : TaskResult.OK;
   }
 }

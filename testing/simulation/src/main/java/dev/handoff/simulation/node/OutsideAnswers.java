@@ -58,8 +58,7 @@ final class OutsideAnswers {
       history.emit(new Fact.BackupNotReached(truth.spec().cluster(), group, target.name()));
     }
     if (arrives) {
-      TaskResult result =
-          serves ? TaskResult.OK : TaskResult.Failed.needingRestart("connection refused");
+      TaskResult result = serves ? TaskResult.OK : TaskResult.Failed.of("connection refused");
       asker.feed(new Event.Monitored(action.task(), result));
     }
   }

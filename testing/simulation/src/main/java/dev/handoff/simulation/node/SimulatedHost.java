@@ -36,8 +36,7 @@ final class SimulatedHost {
   /** systemd ends a hung start this long after the start timeout, as with both defaults. */
   private static final Duration UNIT_LIMIT_MARGIN = Duration.ofSeconds(30);
 
-  private static final TaskResult NO_PROCESS =
-      TaskResult.Failed.needingRestart("simulated: cannot fork");
+  private static final TaskResult NO_PROCESS = TaskResult.Failed.of("simulated: cannot fork");
 
   private final Machine machine;
   private final OutsideAnswers outside;
@@ -240,8 +239,7 @@ final class SimulatedHost {
     if (service.startFails > 0) {
       machine.truth().markFaulted(service.name);
       runs(service, random.chance(0.3));
-      machine.feed(
-          new Event.StartEnded(task, TaskResult.Failed.needingRestart("simulated: no start")));
+      machine.feed(new Event.StartEnded(task, TaskResult.Failed.of("simulated: no start")));
     } else {
       machine.truth().fails(service.name, false);
       machine.noteUp(service.name, service.runs);
@@ -253,7 +251,7 @@ final class SimulatedHost {
   private void failStart(long task, SimulatedService service, boolean goesOn, String detail) {
     service.starts = goesOn;
     runs(service, goesOn);
-    machine.feed(new Event.StartEnded(task, TaskResult.Failed.needingRestart(detail)));
+    machine.feed(new Event.StartEnded(task, TaskResult.Failed.of(detail)));
   }
 
   /**
@@ -412,7 +410,7 @@ final class SimulatedHost {
               failingMonitors > 0 && !(action.monitor().check() instanceof Monitor.Check.Own);
           TaskResult outcome =
               mistyped || turnedAway
-                  ? TaskResult.Failed.needingRestart("connection refused")
+                  ? TaskResult.Failed.of("connection refused")
                   : outcome(service);
           if (!(outcome instanceof TaskResult.Unknown)) {
             machine.truth().fails(service.name, outcome instanceof TaskResult.Failed);
@@ -477,7 +475,7 @@ final class SimulatedHost {
     }
     return service.health == Health.GOOD && service.dependencyLost == 0
         ? TaskResult.OK
-        : TaskResult.Failed.needingRestart("answered 503");
+        : TaskResult.Failed.of("answered 503");
   }
 
   void kill(long task) {

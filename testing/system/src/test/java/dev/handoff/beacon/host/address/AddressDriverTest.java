@@ -141,7 +141,7 @@ class AddressDriverTest {
     Service other = onMachine(Address.PrivateIp.inboundOnly("vip", "127.77.0.2", 32));
 
     assertEquals(
-        TaskResult.Failed.needingRestart(
+        TaskResult.Failed.of(
             "no interface of this machine has an address of its own in the network of 127.77.0.2: name one as"
                 + " 'interface' in beacon.yaml"),
         new AddressDriver("nothing0", null, _ -> {}).start(other, new Task(1)));

@@ -72,7 +72,7 @@ class LostProcessTest {
     String detail = exits.await().detail();
     driver.stop(DAEMON, new Task(2));
 
-    assertEquals(TaskResult.Failed.needingRestart(detail), driver.start(DAEMON, new Task(3)));
+    assertEquals(TaskResult.Failed.of(detail), driver.start(DAEMON, new Task(3)));
   }
 
   @Test

@@ -91,22 +91,19 @@ class DnsCheckTest {
   @Test
   void failsWithAnotherRecord() {
     assertEquals(
-        TaskResult.Failed.needingRestart("has no A record for www.test with 192.0.2.1"),
+        TaskResult.Failed.of("has no A record for www.test with 192.0.2.1"),
         ask("www.test", "A", "192.0.2.1"));
   }
 
   @Test
   void failsWithoutARecordOfThatType() {
     assertEquals(
-        TaskResult.Failed.needingRestart("has no MX record for www.test"),
-        ask("www.test", "MX", null));
+        TaskResult.Failed.of("has no MX record for www.test"), ask("www.test", "MX", null));
   }
 
   @Test
   void failsWithTheCodeOfAnError() {
-    assertEquals(
-        TaskResult.Failed.needingRestart("answered NXDOMAIN for no.test"),
-        ask("no.test", "A", null));
+    assertEquals(TaskResult.Failed.of("answered NXDOMAIN for no.test"), ask("no.test", "A", null));
   }
 
   @Test
@@ -115,7 +112,7 @@ class DnsCheckTest {
       Check.Dns check = new Check.Dns("127.0.0.1", silent.getLocalPort(), "www.test", "A", null);
 
       assertEquals(
-          TaskResult.Failed.needingRestart("no answer within its timeout of 100ms"),
+          TaskResult.Failed.of("no answer within its timeout of 100ms"),
           new DnsCheck(check, new Task(1)).run(Duration.ofMillis(100)));
     }
   }
