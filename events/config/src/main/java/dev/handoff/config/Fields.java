@@ -397,7 +397,7 @@ public final class Fields {
     }
   }
 
-  private String describeKey(String key) {
+  String describeKey(String key) {
     return "'" + key + "' of " + label;
   }
 }

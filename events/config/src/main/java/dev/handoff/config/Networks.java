@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
+import org.yaml.snakeyaml.nodes.Node;
 
 /** Parses addresses, CIDR blocks, endpoints and URLs. It never queries DNS. */
 public final class Networks {
@@ -180,11 +181,16 @@ public final class Networks {
 
   /**
    * Reads an endpoint, written as {@code host:port} or as a port on localhost. Returns null if the
-   * key is missing or empty.
+   * key is missing, or if its value is not text or a number, which is reported as a problem.
    */
   Monitor.Check.@Nullable Tcp readOptionalEndpoint(Fields fields, String key) {
-    String text = fields.readOptionalScalarText(key);
-    if (text == null || text.isEmpty()) {
+    Node node = fields.optionalValue(key);
+    String text =
+        node == null
+            ? null
+            : new Scalars(problems)
+                .readScalarValue(node, fields.describeKey(key), "text or a number");
+    if (text == null) {
       return null;
     }
     return parseEndpoint(fields.placeOf(key), text);

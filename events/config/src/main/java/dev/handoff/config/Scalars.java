@@ -177,7 +177,7 @@ final class Scalars {
     return null;
   }
 
-  private @Nullable String readScalarValue(Node node, String label, String hint) {
+  @Nullable String readScalarValue(Node node, String label, String hint) {
     if (!(node instanceof ScalarNode scalar)) {
       problems.add(Place.of(node), label + " is " + describeNodeType(node), hint);
       return null;

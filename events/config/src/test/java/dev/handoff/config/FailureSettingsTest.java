@@ -46,6 +46,15 @@ class FailureSettingsTest {
     assertEquals(List.of("nginx", "-t"), service("backup-check: [nginx, -t]").backupCheck());
   }
 
+  @Test
+  void anEmptyEndpointIsRefusedWithOneMessage() {
+    for (String value : List.of("''", "null")) {
+      var result =
+          assertInstanceOf(SpecResult.Invalid.class, read("monitor: {tcp: " + value + "}"));
+      assertEquals(1, result.problems().size(), result::toString);
+    }
+  }
+
   private static Service service(String keys) {
     return assertInstanceOf(SpecResult.Valid.class, read(keys))
         .spec()
