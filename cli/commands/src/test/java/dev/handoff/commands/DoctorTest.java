@@ -20,9 +20,11 @@ import dev.handoff.dispatch.Permission.Decision;
 import dev.handoff.events.Warning;
 import dev.handoff.events.WarningKind;
 import dev.handoff.events.json.Json;
+import dev.handoff.events.spec.BeatSpec;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.ui.ExitCode;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -96,6 +98,29 @@ final class DoctorTest {
     prints("ok    heartbeats   web: n2: last heartbeat");
     prints("ok    schedule");
     assertEquals("{\"doctor\": {}}", world.front.invoked().getFirst().event());
+  }
+
+  @Test
+  void aNodeWithALongHeartbeatIntervalIsAwaited() {
+    Duration interval = Duration.ofSeconds(40);
+    ClusterSpec slow =
+        Samples.spec("slow", 2).withBeat(BeatSpec.withoutLink(interval, interval.multipliedBy(4)));
+    world.addCluster(slow);
+    FakeNode node = world.node(slow, "n1");
+    node.beat(false);
+    var time = new VirtualTime(Instant.now());
+    Instant nextBeat = time.now().plus(interval);
+    time.everySecond(() -> {
+      if (!time.now().isBefore(nextBeat)) {
+        node.beat(false);
+      }
+    });
+    world.time = time;
+    meanwhile(this::bothBeat);
+
+    world.handoff("doctor");
+
+    prints("ok    heartbeats   slow: n1: last heartbeat");
   }
 
   @Test

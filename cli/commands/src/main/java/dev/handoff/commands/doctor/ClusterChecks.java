@@ -28,12 +28,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class ClusterChecks {
 
-  /**
-   * The maximum wait between the two readings of the heartbeats, even if the heartbeat interval is
-   * longer.
-   */
-  private static final Duration MAX_WAIT = Duration.ofSeconds(15);
-
   /** The extra time to wait for a heartbeat to reach the state store. */
   private static final Duration BEAT_LATENCY_MARGIN = Duration.ofSeconds(1);
 
@@ -166,8 +160,7 @@ final class ClusterChecks {
       ClusterReading reading, Supplier<@Nullable Instant> serverClock) {
     BeatSpec beat = reading.spec().beat();
     Duration maxBeatGap = beat.interval().plus(beat.quietDelay()).plus(BEAT_LATENCY_MARGIN);
-    Duration wait = maxBeatGap.compareTo(MAX_WAIT) > 0 ? MAX_WAIT : maxBeatGap;
-    Duration remainingWait = wait.minusNanos(installation.time().nanos() - firstReadNanos);
+    Duration remainingWait = maxBeatGap.minusNanos(installation.time().nanos() - firstReadNanos);
     if (remainingWait.isPositive()) {
       installation.time().pause(remainingWait);
     }
