@@ -67,7 +67,7 @@ public record AwsAccess(Map<String, String> environment, AwsCredentialsProvider 
    * Returns the profile that {@code AWS_PROFILE} or {@code AWS_DEFAULT_PROFILE} names, or null if
    * neither is set. The AWS CLI reads both variables, but the SDK reads only the first.
    */
-  private static @Nullable String configuredProfileName(Map<String, String> environment) {
+  public static @Nullable String configuredProfileName(Map<String, String> environment) {
     return Stream.of("AWS_PROFILE", "AWS_DEFAULT_PROFILE")
         .map(variable -> environment.getOrDefault(variable, ""))
         .filter(name -> !name.isBlank())

@@ -4,11 +4,13 @@ import com.fasterxml.jackson.core.JsonLocation;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.dataformat.toml.TomlMapper;
+import dev.handoff.commands.installation.AwsAccess;
 import dev.handoff.ui.InvalidInputException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Collectors;
 
 /**
@@ -66,7 +68,9 @@ public record SamConfig(String stack, String region) {
     // Require the AWS profile that SAM deploys with. Otherwise the command could act on the wrong
     // account, for example if production and staging have stacks of the same name.
     String profile = readDeployParameter(tables, "profile");
-    if (!profile.isEmpty() && !profile.equals(environment.getOrDefault("AWS_PROFILE", "default"))) {
+    String activeProfile =
+        Objects.requireNonNullElse(AwsAccess.configuredProfileName(environment), "default");
+    if (!profile.isEmpty() && !profile.equals(activeProfile)) {
       throw new InvalidInputException(
           "%s deploys with the profile '%s'; run this command with AWS_PROFILE=%2$s"
               .formatted(file, profile));

@@ -43,6 +43,15 @@ final class SamConfigTest {
     assertRefused("with AWS_PROFILE=staging", GLOBAL + "profile = 'staging'\n");
   }
 
+  @Test
+  void theDefaultProfileIsRefusedIfTheOlderVariableSelectsAnother() throws Exception {
+    Files.writeString(folder.resolve(SamConfig.FILE), GLOBAL + "profile = 'default'\n");
+
+    assertThrows(
+        InvalidInputException.class,
+        () -> SamConfig.read(folder, Map.of("AWS_DEFAULT_PROFILE", "prod")));
+  }
+
   private void assertRefused(String part, String text) {
     Exception error = assertThrows(InvalidInputException.class, () -> read(text));
     assertTrue(String.valueOf(error.getMessage()).contains(part), error::getMessage);
