@@ -241,7 +241,7 @@ controller/liveness/Liveness:
 controller/Controller:
   - name: reports nothing in a round that calls the cloud
     was: "? Warnings.update(snapshot, decision)"
-    becomes: "? (decision.moves().isEmpty() ? Warnings.update(snapshot, decision) : decision.next())"
+    becomes: "? (decision.groupsToMove().isEmpty() ? Warnings.update(snapshot, decision) : decision.next())"
   - name: never ends maintenance by its lifetime
     was: "until == null || now.isBefore(until)"
     becomes: "true"
