@@ -108,8 +108,8 @@ public final class BeaconProcess {
     Path socket = MetricsSocket.pathIn(config.stateDirectory());
     try (link;
         MetricsSocket _ = MetricsSocket.open(socket, () -> formatMetrics(meter), log)) {
-      // Create the loop last, because its creation starts the short period in which the probes can
-      // finish before the first heartbeat.
+      // Create the loop last, because its constructor starts the timer for the first heartbeat. Any
+      // setup after that would leave the probes less time to finish before that heartbeat.
       runLoop(new BeaconLoop(self, failures, lease, clock.nowNanos()), meter);
       planLoader.releaseUnits();
       planLoader.flush();

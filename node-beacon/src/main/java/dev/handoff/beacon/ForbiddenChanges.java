@@ -9,12 +9,12 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Detects plans that replace a service with a definition that this machine's allowlist forbids, so
- * that the beacon can refuse them.
+ * Detects plans that change a service into one that this machine's allowlist forbids. The beacon
+ * refuses such plans.
  *
  * <p>For example, if a spec gives a running server a forbidden argument, the beacon would stop the
- * server for the restart, and then refuse to start it. A plan that only adds a forbidden service is
- * accepted, because it stops no running service.
+ * server for the restart, and then refuse to start it. A plan that only adds a forbidden service
+ * stops nothing, so it is accepted, unless it may be the second step of renaming a service.
  */
 final class ForbiddenChanges {
   private final Function<Service, @Nullable String> forbiddenReason;

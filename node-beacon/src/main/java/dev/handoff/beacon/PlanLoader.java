@@ -118,8 +118,9 @@ final class PlanLoader {
 
   /** Writes a plan to the disk in the background. */
   void save(Plan plan) {
-    // Update the systemd units if this plan did not come from the store. For example, when the
-    // cluster is destroyed, the loop itself derives a plan that releases the services.
+    // Register the units with systemd again if this plan did not come from the store, because
+    // acceptPlan has not seen it. For example, when the cluster is destroyed, the loop creates its
+    // own plan in order to stop managing the services.
     if (!plan.equals(newestPlan)) {
       newestPlan = plan;
       Background.run(this::registerSystemdUnits);

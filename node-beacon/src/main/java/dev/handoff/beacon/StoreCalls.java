@@ -66,8 +66,8 @@ final class StoreCalls {
   }
 
   /**
-   * Reads this node's orders, and posts {@code OrdersGone} if they show that the cluster was
-   * destroyed since the last heartbeat.
+   * Reads this node's orders, and posts {@code OrdersGone} if there are none or they show that the
+   * cluster was destroyed.
    */
   void checkMembership() {
     try {

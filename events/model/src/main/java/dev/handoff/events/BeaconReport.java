@@ -63,7 +63,7 @@ public record BeaconReport(
 
   /**
    * The maximum length of a reason in {@link #notPrimary}, in characters. The limit is low because
-   * every heartbeat of a replica carries a reason, and the store charges by size.
+   * a database replica sends its reason with every heartbeat, and the store charges by size.
    */
   public static final int MAX_REASON_LENGTH = 130;
 

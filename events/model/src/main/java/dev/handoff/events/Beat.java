@@ -235,16 +235,17 @@ public record Beat(
   }
 
   /**
-   * Returns the {@linkplain ResourceReport#neverPassed error} of a new service or monitor that has
-   * not yet passed on any node, or empty if the node reports no such error.
+   * Returns the {@linkplain ResourceReport#neverPassed error} that the node reports for a newly
+   * added service or monitor, or empty if there is none. The node reports this error only while the
+   * service or monitor has not worked on any node.
    */
   public Optional<String> neverPassedError(String service) {
     return resource(service).map(ResourceReport::neverPassed);
   }
 
   /**
-   * Returns the time from this heartbeat until the node restarts a service that is still running
-   * but fails its monitors, or empty if no restart is pending.
+   * Returns the time from this heartbeat until the node restarts the service, or empty if no
+   * restart is pending. Until the restart, the service keeps running although its monitors fail.
    */
   public Optional<Duration> timeUntilRestart(String service) {
     return resource(service)

@@ -66,8 +66,8 @@ public sealed interface Cause {
   record FallbackEnded() implements Cause {}
 
   /**
-   * A move that reassigns the addresses before it stops the services was cancelled, so the current
-   * owner keeps serving.
+   * A move was cancelled, so the current owner keeps serving. This applies only to moves that
+   * reassign the addresses first, and stop the services afterwards.
    *
    * @param to the node to which the group was moving
    * @param why the reason for the cancellation

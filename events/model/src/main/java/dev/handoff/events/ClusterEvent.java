@@ -335,10 +335,10 @@ public sealed interface ClusterEvent {
   record WarningRaised(Warning warning, Duration lasted) implements ClusterEvent {}
 
   /**
-   * A warning for which an alert was sent has ended.
+   * A warning has ended after its alert was sent.
    *
-   * @param recoveredAt the time at which the recovery started, if a critical alert was kept open
-   *     until the recovery proved stable, and null otherwise
+   * @param recoveredAt the time at which the recovery started. It is null unless a critical alert
+   *     was kept open to confirm that the recovery was stable
    * @param closedBecause the reason why a critical alert is closed without a recovery, such as "the
    *     spec stops the group", or null if the problem is resolved
    */

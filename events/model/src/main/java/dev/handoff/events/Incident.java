@@ -10,17 +10,17 @@ import org.jspecify.annotations.Nullable;
  *
  * @param id the id of the journal entry that opened the incident
  * @param since the start time, by the controller's clock
- * @param times the number of consecutive occurrences, or zero if no fault caused the incident. The
- *     count continues if an incident starts within {@link #RECURRENCE_WINDOW} after the previous
- *     incident with the same subject ended
+ * @param times the number of consecutive occurrences, or zero if no fault caused the incident. Two
+ *     incidents with the same subject are consecutive if the gap between them is shorter than
+ *     {@link #RECURRENCE_WINDOW}
  * @param over the end time, or null if the incident is still open
  */
 public record Incident(
     IncidentSubject about, String id, Instant since, int times, @Nullable Instant over) {
 
   /**
-   * The period after the end of an incident in which a new incident with the same subject counts as
-   * a recurrence.
+   * How long an incident is remembered after it has ended. If the same problem returns within this
+   * time, it counts as a recurrence.
    */
   public static final Duration RECURRENCE_WINDOW = Duration.ofMinutes(30);
 

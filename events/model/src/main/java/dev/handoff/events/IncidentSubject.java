@@ -38,12 +38,18 @@ public sealed interface IncidentSubject {
       implements IncidentSubject {}
 
   /**
-   * The subject of an incident that a warning has opened.
+   * Identifies the warning that opened an incident.
    *
-   * @param kind the name of the warning. It is a string, so that the incident of a later version's
-   *     warning can still be resolved after a version rollback
-   * @param about the subject whose incidents recur, or null unless the kind is {@code flapping}
-   * @param detail the problem that recurs, or null unless the kind is {@code flapping}
+   * <p>The last two components are used only by the {@code flapping} warning, which reports that
+   * another problem keeps returning.
+   *
+   * @param kind the name of the warning, such as {@code group-down}. It is a string instead of an
+   *     enum, so that a downgraded controller can still close incidents of kinds that it does not
+   *     know
+   * @param about the group, node or other subject that has the recurring problem, or null if this
+   *     is not a {@code flapping} warning
+   * @param detail a description of the recurring problem, or null if this is not a {@code flapping}
+   *     warning
    */
   record Warning(
       String kind,

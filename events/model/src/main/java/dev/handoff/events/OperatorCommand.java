@@ -23,8 +23,8 @@ public sealed interface OperatorCommand {
    *
    * @param text the YAML source of the spec, which {@code handoff spec} prints, or null if there is
    *     no source
-   * @param agreed the groups for which the operator accepts that the first start stops copies of
-   *     their programs on other nodes
+   * @param agreed the groups whose duplicate services Handoff may stop. This consent is needed if a
+   *     new group's exclusive service already runs on several nodes
    * @param replaces the expected digest of the current spec's YAML source, or null to replace any
    *     spec. The command is refused if the digest does not match
    */
@@ -58,16 +58,17 @@ public sealed interface OperatorCommand {
     }
 
     /**
-     * Returns a copy with consent that the first start of the given groups may stop copies of their
-     * programs on other nodes.
+     * Returns a copy that allows Handoff to stop duplicate services of the given groups. This
+     * consent is needed if a new group's exclusive service already runs on several nodes.
      */
     public Apply withAgreed(List<String> groups) {
       return new Apply(spec, text, groups, replaces);
     }
 
     /**
-     * Returns a copy with consent that the first start of any group may stop copies of its programs
-     * on other nodes, as with {@code --yes}.
+     * Returns a copy that allows Handoff to stop duplicate services of any group, as with {@code
+     * --yes}. This consent is needed if a new group's exclusive service already runs on several
+     * nodes.
      */
     public Apply withAllAgreed() {
       return withAgreed(spec.groups().stream().map(GroupSpec::name).toList());

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  *     order to start a group
  * @param planVersion the version of the plan that the node should use. The node fetches the plan
  *     when this version changes
- * @param peers the other nodes, or null if the cluster does not use the peer link
+ * @param peers the other nodes, or null if there are none or the cluster does not use the peer link
  * @param busy whether the controller has unfinished work, in which case the node keeps invoking it
  *     with {@link Reminders}
  */

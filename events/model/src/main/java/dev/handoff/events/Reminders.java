@@ -54,9 +54,8 @@ public final class Reminders {
    * @param readStartedNanos the start time of the store call that read the orders
    */
   public void recordOrdersChanged(boolean ordersAreBusy, long readStartedNanos) {
-    // Stop repeating the urgent heartbeat only if a later store call read the new orders. Orders
-    // that came back with the heartbeat's own call were read before the controller could see that
-    // heartbeat, so they cannot be its response.
+    // Stop repeating the urgent heartbeat only if the orders were read after it was sent. Orders
+    // from an earlier or simultaneous read cannot be the controller's response to that heartbeat.
     if (readStartedNanos > changeSentNanos) {
       repeatCount = MAX_REPEATS;
     }

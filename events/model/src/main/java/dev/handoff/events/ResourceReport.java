@@ -9,9 +9,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * The state of one service on one node.
  *
- * @param failures a counter that grows by one for each failure, and by {@value #FATAL} for a failed
- *     start. It is reset only when the machine reboots or the service is added to the spec again.
- *     Users see this counter minus the failures that the controller has cleared
+ * @param failures a counter that grows by one for each failure, and by {@value #FATAL} for a fatal
+ *     start failure. It is reset only when the machine reboots or the service is added to the spec
+ *     again. Users see this counter minus the failures that the controller has cleared
  * @param detail the reason for the state, for display, or null if there is none. It is sanitised to
  *     one line of at most {@value #MAX_DETAIL_LENGTH} characters, because it goes into the record,
  *     the journal and alerts
@@ -98,7 +98,10 @@ public record ResourceReport(
     return failingFor == null ? Duration.ZERO : failingFor;
   }
 
-  /** The amount that a failed start adds to the failure counter. It equals Pacemaker's INFINITY. */
+  /**
+   * The amount that a failed start adds to the failure counter, unless the spec sets {@code
+   * start-failure-is-fatal: false}. It equals Pacemaker's INFINITY.
+   */
   public static final long FATAL = 1_000_000;
 
   /** The state of a service, as last observed by its monitor. */

@@ -22,8 +22,9 @@ public record Stamp(String incarnation, long revision) {
    * Returns whether orders with this stamp may replace the stored orders.
    *
    * <p>If both come from the same incarnation of the cluster record, this stamp must have the
-   * higher revision. Otherwise the write is a compare-and-swap. If a controller is paused while its
-   * cluster is destroyed and created again, it therefore cannot overwrite the new cluster's orders.
+   * higher revision. Otherwise the write is a compare-and-swap. For example, a controller may be
+   * paused while its cluster is destroyed and created again. The compare-and-swap keeps that
+   * controller from overwriting the new cluster's orders.
    *
    * @param stored the stamp of the stored orders, or null if the orders are missing or malformed
    * @param expected the stamp that the writer found in the store before it last read the cluster

@@ -8,8 +8,8 @@ import java.util.List;
  * typo, so their failures cause no stop, restart or failover.
  *
  * @param monitors the zero-based indexes of the unproven monitors in the service's list
- * @param added whether the service itself has never run, and was added to a group that had already
- *     run
+ * @param added whether the whole service is unproven: it was added to a group that has run before,
+ *     but has not run yet itself
  */
 public record Unproven(String service, List<Integer> monitors, @OmittedIfFalse boolean added) {
   public Unproven {

@@ -82,8 +82,8 @@ public record Warning(
   }
 
   /**
-   * Returns the subject of this warning's incident, which identifies the warning even if its detail
-   * changes. Only a {@code flapping} warning includes its detail in the key, because that detail
+   * Returns the key that identifies this warning's incident. The key omits the detail text, which
+   * may change while the warning lasts. The exception is a {@code flapping} warning, whose detail
    * never changes.
    */
   public IncidentSubject key() {

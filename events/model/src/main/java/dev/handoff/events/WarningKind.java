@@ -78,8 +78,8 @@ public enum WarningKind {
       WarningDefinition.of(CRITICAL, "{resource} keeps failing, and no other node can take over")
           .withCondition(
               "a service is at its `migration-threshold`, and no other node can take over. It ends when the service has run for a minute")
-          // Only warn about the first failure. For example, one brief crash while the other node is
-          // on standby does not justify paging anybody.
+          // Lower the severity to WARNING until the second failure, so that a single crash pages
+          // nobody. For example, the service may crash once while the other node is on standby.
           .withMild(new MildCase("until the second failure", Duration.ZERO, WARNING))
           .withMeaning(
               "Handoff keeps restarting the service, but only every three minutes while its process runs. A unit that is still starting is left to finish.")),
@@ -131,8 +131,8 @@ public enum WarningKind {
       WarningDefinition.of(WARNING, "{group} waits, because it was found on several nodes")
           .withCondition(
               "a new group's exclusive program runs on several nodes, and nobody has agreed to stop a copy")
-          // Delay the alert, because the CLI may be asking the operator right now for consent to
-          // stop the extra copies.
+          // Delay the alert, because the operator may already know. The CLI may be asking right now
+          // whether to stop the service's duplicate instances.
           .withDelay(ofSeconds(30))
           .withSubject("it waits, because it was found on several nodes")
           .withMeaning(
@@ -143,8 +143,8 @@ public enum WarningKind {
       WarningDefinition.of(WARNING, "{resource} is unproven")
           .withCondition(
               "a newly applied monitor or service [has failed, and has not passed on any node](monitors.md#a-new-check-proves-itself)")
-          // Delay this warning after a failed first start, because that failure has its own alert,
-          // and a server that is merely slow will pass its check soon.
+          // If the new service has failed its first start, delay this warning. The failed start has
+          // already caused an alert, and the service may only be slow to come up.
           .withMild(
               new MildCase(
                   "if it has made a first start fail", Delays.ONE_SCHEDULE_INTERVAL, WARNING))
@@ -181,8 +181,8 @@ public enum WarningKind {
           .withCondition(
               "a group is served, but no other node could take it, whatever the reason. Nodes that a `location` of `-INFINITY` names do not count")
           .withDelay(Delays.ONE_SCHEDULE_INTERVAL)
-          // Wait longer in these cases, because the other nodes usually become available within 15
-          // minutes, when a reboot finishes or a failure-timeout expires.
+          // Use a longer delay if the other nodes are probably unavailable only briefly. A reboot
+          // or a failure-timeout usually ends within 15 minutes.
           .withMild(
               new MildCase(
                   "if the other nodes are offline, on standby or banned, or another alert has given the reason",
@@ -230,8 +230,8 @@ public enum WarningKind {
               "an owner cannot reach the store, and keeps its groups by the [peer link](../explanation/peer-link.md); it also ends when that node is lost")
           .withMeaning(
               "The node keeps serving as long as the other nodes can reach it over the peer link, and it still restarts failed services. It receives no spec changes. If one of its groups has to move or stop, all of them fail over.")
-          // Avoid the usual "warning cleared" text, because this warning also ends when the node is
-          // about to be declared lost.
+          // Avoid the usual "warning cleared" subject, which would suggest a recovery. This warning
+          // also ends when the node is about to be declared lost.
           .withEndSubject("{node} has left failsafe mode")
           .withEndAdvice(
               "Either the node can reach the store again, or its groups are about to fail over. A failover is reported in a separate alert.")

@@ -48,9 +48,9 @@ record FunctionResponder(
   }
 
   /**
-   * Logs an event that this function does not accept, and returns a refusal as JSON. It does not
-   * throw, so that an operator with outdated installation settings sees how to fix them, and so
-   * that a node that sends commands cannot trigger the alarm for function failures.
+   * Logs an event that this function does not accept, and returns a refusal as JSON. The refusal
+   * shows an operator how to fix outdated installation settings. This method does not throw,
+   * because a node could then trigger the alarm for function failures by sending commands.
    */
   private String refuseEvent(FunctionEvent event, EventLog log) {
     String call = event.getClass().getSimpleName();

@@ -144,8 +144,8 @@ final class Allocation {
       return;
     }
     inProgress[member] = true;
-    // Iterate over a copy, because placing a primary that is a group may add the group's
-    // colocations to this list. Those additions are ignored.
+    // Iterate over a copy, because the list can grow during the loop: placing a group transfers the
+    // group's colocations to its members. The loop ignores those additions.
     for (Link link : List.copyOf(links.linksToPrimaries(member))) {
       assignResourceOrClone(link.primary());
       applyColocation(member, link);
@@ -279,8 +279,8 @@ final class Allocation {
         && current >= 0
         && table.available[current]
         && table.effectiveScore(member, current) == table.effectiveScore(member, best)) {
-      // Keep the resource on its current node if that node ties for a positive best score. As in
-      // Pacemaker, a less loaded node takes the resource away only in a tie at score 0.
+      // Keep the resource on its current node, because no other node scores higher. As in
+      // Pacemaker, load balancing moves a running resource only if its best score is 0.
       return current;
     }
     return best;

@@ -118,9 +118,9 @@ final class CloneDistribution {
     }
     int chosen = assignInstance.applyAsInt(instance, preferredNode);
     if (chosen >= 0 && preferredNode >= 0 && chosen != preferredNode) {
-      // If a cloned group missed its preferred node, leave it on the chosen node without counting
-      // it towards that node's limit. This reproduces a Pacemaker bug: see
-      // findings/pacemaker-cloned-group-loses-node.sh.
+      // The instance did not get its preferred node. Return false for a single resource, so that it
+      // is placed again. A group keeps the other node without being counted there, to reproduce a
+      // Pacemaker bug (findings/pacemaker-cloned-group-loses-node.sh).
       return table.isGroup(instance);
     }
     if (chosen >= 0) {

@@ -5,13 +5,16 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The explanation of where placement has put a unit (a group or a single resource).
+ * Explains why a group or a single resource was placed on its node, or on no node.
  *
- * @param whole the explanation for the unit as a whole. If all members run, this is the first
- *     member's explanation, whose scores include those of the other members. Otherwise it names the
- *     first member that does not run, and sums each node's score over all members, to show what
- *     must change for the whole group to run there
- * @param members the explanation for each member, in start order
+ * <p>If all resources of a group can run, the group's summary is the explanation of its first
+ * resource, whose scores include those of the others. Otherwise the summary names the first
+ * resource that cannot run. It then gives each node's total score for all resources, which shows
+ * why the node cannot run the whole group.
+ *
+ * @param unit the name of the group or single resource
+ * @param whole the summary for the whole group or single resource
+ * @param members the explanation for each resource, in start order
  */
 public record Explanation(String unit, MemberExplanation whole, List<MemberExplanation> members) {
 

@@ -1,8 +1,8 @@
 package dev.handoff.placement;
 
 /**
- * A colocation constraint whose dependent and primary are given as indexes. Each of these two ends
- * is either a member's index or, for a group, the number of members plus the group's unit index.
+ * A colocation constraint whose dependent and primary are given as indexes. Each index identifies a
+ * resource or a group, as described in {@link ScoreTable}.
  *
  * @param score the colocation's score, which is never 0
  * @param influence whether the dependent's scores are added to the primary's even if the primary is

@@ -146,8 +146,9 @@ final class Links {
   /**
    * Copies a clone's colocations to one of its instances.
    *
-   * @param copyAll whether to copy every colocation. If false, only negative colocations and the
-   *     clone's own mandatory ones are copied. That is enough if every node gets an instance anyway
+   * @param copyAll whether to copy every colocation. If false, a colocation is copied only if its
+   *     score is negative, or if it is mandatory and the clone is its dependent. That is enough if
+   *     every node gets an instance anyway
    */
   void copyCloneLinksToInstance(int cloneHead, int instance, boolean copyAll) {
     for (Link link : linksToPrimaries(cloneHead)) {
@@ -170,8 +171,8 @@ final class Links {
   void addDependentScores(int member) {
     for (Link link : linksFromDependents(member)) {
       if (influencesPrimary(link)) {
-        // Store the scores after each dependent, not once at the end. If the colocations form a
-        // cycle, the next dependent's branch reads this member's updated scores.
+        // Update the score table after each dependent, not once at the end. If the colocations form
+        // a cycle, the next iteration reads this member's updated scores from the table.
         Branch branch = new Branch(member, link.factor(), link.hasInfiniteScore());
         table.setRow(
             member, addBranchScoresOrSkip(branch, link.dependent(), table.copyRow(member)));
@@ -185,8 +186,9 @@ final class Links {
    * @param member the member that receives the scores
    * @param factor the multiplier for the dependent's scores, taken from the last colocation of the
    *     chain
-   * @param allInfinite whether every colocation of the chain has an infinite score. Only then is
-   *     the member affected by a dependent's obligation to stay on its node
+   * @param allInfinite whether every colocation of the chain has an infinite score. If so, a
+   *     dependent that must stay on its node also passes its INFINITY score for that node to the
+   *     member
    */
   private record Branch(int member, float factor, boolean allInfinite) {
 
@@ -276,8 +278,9 @@ final class Links {
       if (contribution != 0) {
         row[node] = Sum.of(contribution, row[node]);
       }
-      // Within a group, leave the INFINITY for having to stay on the node out of the trace. All
-      // members stay for the same reason, and each member's explanation already lists that reason.
+      // A resource that must stay on its node gets an extra INFINITY score there. Do not record
+      // that score again for another member of the same group, because each member's explanation
+      // already lists it.
       boolean recordedSeparately = sameUnit && table.mustStayOn(dependent, node);
       int recorded =
           recordedSeparately
@@ -294,8 +297,9 @@ final class Links {
    */
   private int contributionToPrimary(int dependentScore, int node, float factor) {
     int score = table.available[node] ? Math.max(dependentScore, -Sum.INFINITY) : -Sum.INFINITY;
-    // Add nothing if the factor and the score are both negative. Otherwise their positive product
-    // would attract the primary to the nodes that its anti-colocated dependent avoids.
+    // Add nothing if the factor and the score are both negative, because their product would be
+    // positive. For example, if A must avoid B and is banned from a node, the ban must not attract
+    // B to that node.
     return factor < 0 && score < 0 ? 0 : Sum.scaleScore(score, factor);
   }
 }

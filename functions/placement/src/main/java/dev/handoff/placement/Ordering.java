@@ -12,8 +12,8 @@ record Ordering(int first, int then, int flags) {
   static final int IMPLIES_THEN = 1;
 
   /**
-   * Flag for the reverse (stop) direction of a mandatory order, named as in Pacemaker. The second
-   * step cannot run if the first step is a blocked stop.
+   * Flag that orders the stops of a mandatory order constraint, which run in reverse. If a failure
+   * blocks the first stop, the second stop cannot run. The name comes from Pacemaker.
    */
   static final int IMPLIES_FIRST = 2;
 
@@ -39,14 +39,15 @@ record Ordering(int first, int then, int flags) {
   static final int ANTI_COLOCATION = 32;
 
   /**
-   * Flag that includes the first step, a group's pseudo-step, in the transition graph if the second
-   * step, a member's start or stop, is required.
+   * Flag that adds the first step to the transition graph if the second step is required. The first
+   * step is a group's pseudo-step, and the second is the start or stop of a member.
    */
   static final int INCLUDES_FIRST = 64;
 
   /**
-   * Flag that includes the second step, a group's pseudo-step, in the transition graph if the first
-   * step, a member's start or stop, is required and runnable.
+   * Flag that adds the second step to the transition graph if the first step is required and
+   * runnable. The first step is the start or stop of a member, and the second is its group's
+   * pseudo-step.
    */
   static final int INCLUDES_THEN = 128;
 

@@ -18,7 +18,10 @@ public record Policy(boolean symmetric, boolean maintenance, boolean stopAll, Qu
     HELD,
     /** The cluster has lost quorum, and stops its resources. */
     LOST_STOP,
-    /** The cluster has lost quorum. Running resources keep running, but no resource starts. */
+    /**
+     * The cluster has lost quorum. Running resources keep running, but stopped resources do not
+     * start.
+     */
     LOST_FREEZE
   }
 }

@@ -105,8 +105,8 @@ final class ScoreTable {
         unitOf[i] = u;
         names[i] = members[i].name();
       }
-      // A unit that is a single resource repeats its member's name here. That is harmless, because
-      // a lookup returns the lowest index, which is the member's.
+      // For a resource outside a group, this adds the same name a second time. The duplicate is
+      // harmless, because a lookup returns the first match.
       names[memberCount + u] = unit.name();
     }
     return names;
@@ -184,8 +184,8 @@ final class ScoreTable {
   }
 
   /**
-   * Returns the index by which constraints refer to a whole unit: the group's index after all
-   * members, or the member's index if the unit is a single resource.
+   * Returns the index by which constraints refer to a unit. For a group, this is the total number
+   * of members plus the unit's index. For a single resource, it is the resource's member index.
    */
   int endOf(int unit) {
     return unit(unit).isGroup() ? memberCount + unit : firstMemberOf[unit];

@@ -8,7 +8,7 @@ import java.util.List;
 /**
  * Applies the ordering constraints after {@code Allocation} has chosen the nodes. A resource stops
  * if its predecessor will not run. A resource that cannot stop keeps its predecessors from
- * stopping. Nothing starts without quorum.
+ * stopping. A stopped resource does not start without quorum.
  *
  * <p>This step never changes a score.
  */
@@ -140,10 +140,11 @@ final class Transition {
   }
 
   /**
-   * Applies an ordering of a resource's stop before its own start, or before the stop of the
-   * previous group member. The stop becomes required if the later step is required, or if the
-   * resource should start but cannot. If a required stop cannot run, the later step cannot run
-   * either.
+   * Propagates the state between a resource's stop and the step that follows it. That later step is
+   * either the resource's own start, or the stop of the previous group member.
+   *
+   * <p>The stop becomes required if the later step is required, or if the resource should start but
+   * cannot. If a required stop cannot run, the later step cannot run either.
    */
   private void applyRestartOrdering(int stop, int then) {
     boolean sameResource = steps.memberOf(stop) == steps.memberOf(then);

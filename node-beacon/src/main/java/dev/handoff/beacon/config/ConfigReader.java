@@ -96,8 +96,8 @@ import org.yaml.snakeyaml.nodes.SequenceNode;
 public final class ConfigReader {
 
   /**
-   * The placeholder that is validated if no DynamoDB endpoint is configured. Like AWS's default
-   * endpoint, it is remote and uses TLS.
+   * A stand-in for AWS's default DynamoDB endpoint, used only to validate a configuration that
+   * names no endpoint. Like the real endpoint, it is remote and uses TLS.
    */
   private static final URI AWS_ENDPOINT_PLACEHOLDER = URI.create("https://amazonaws.com");
 

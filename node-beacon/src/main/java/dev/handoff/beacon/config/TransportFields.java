@@ -110,8 +110,8 @@ record TransportFields(Fields fields, Problems problems) {
   }
 
   /**
-   * Reports a problem unless all stores are on loopback, the only place for which static
-   * credentials are allowed.
+   * Reports a problem if any store is not on loopback, because static credentials are allowed only
+   * for a store on this machine.
    */
   void checkStoresAreLoopback(String credentialsLabel, URI... storeUrls) {
     for (URI store : storeUrls) {

@@ -106,8 +106,8 @@ public final class Meter {
     }
     for (Action action : actions) {
       if (action instanceof Action.SaveFailureCounts save) {
-        // Update the failure counters before handling the other actions, so that a start in the
-        // same iteration is counted as a restart.
+        // Update the failure counters before handling the other actions. If a service fails and
+        // starts again in one iteration, the start is then correctly counted as a restart.
         failures = save.failures();
       }
     }

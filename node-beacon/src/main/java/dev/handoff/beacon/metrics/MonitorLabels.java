@@ -28,11 +28,11 @@ record MonitorLabels(int position, String check) {
       case Check.Haproxy _ -> "haproxy";
       case Check.Command _ -> "command";
       case Check.PidFile _, Check.Processes _ -> "process";
-      // Label the built-in check of a command service as "command", because the user wrote it as
-      // the service's first 'command' monitor.
+      // Use the label "command" for a command service, to match the spec. The user wrote this check
+      // as the service's first 'command' monitor, although it is stored as a built-in check.
       case Check.Own _ -> service.kind() instanceof ServiceType.Command ? "command" : "built-in";
-      // Use the type of the first check, because the spec lists all targets under one key, so all
-      // checks have the same type.
+      // Use the type of the first check, because all checks of an AnyOf have the same type. They
+      // come from one list of targets in the spec.
       case Check.AnyOf any -> checkTypeLabel(service, any.checks().getFirst());
     };
   }

@@ -10,8 +10,9 @@ final class ServiceCount {
   long restarts;
 
   /**
-   * The service's failure counter at its last start, or at the beacon's start if it has not been
-   * started since. A start with a higher counter is counted as a restart.
+   * The service's failure count at its last start, or at this object's creation if the service has
+   * not been started since. If the count is higher at the next start, that start is counted as a
+   * restart.
    */
   long failuresAtLastStart;
 

@@ -51,8 +51,8 @@ public final class Background {
     try {
       threads.execute(this::runQueuedWork);
     } catch (OutOfMemoryError _) {
-      // Ignore that the JVM cannot create a thread, because heartbeats must continue. The work
-      // stays queued until an existing thread is free.
+      // This error means that the JVM cannot create a thread. Ignore it, because heartbeats must
+      // continue. The work stays queued until an existing thread is free.
     }
   }
 

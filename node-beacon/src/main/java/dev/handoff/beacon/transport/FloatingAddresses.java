@@ -120,8 +120,8 @@ public final class FloatingAddresses {
   private static Stream<String> floatingPrivateIpOf(Address address) {
     return switch (address) {
       case Address.PrivateIp ip -> Stream.of(ip.address());
-      // Ignore an Elastic IP's per-node private IPs, because they never move. Only a private IP
-      // that all nodes share floats.
+      // Return an Elastic IP's private IP only if all nodes share it. If each node has its own
+      // private IP for the Elastic IP, those private IPs never move.
       case Address.ElasticIp ip -> Stream.ofNullable(ip.privateIp());
       case Address.PublicIp ip -> Stream.ofNullable(ip.privateIp());
       case Address.Route _ -> Stream.empty();

@@ -21,8 +21,8 @@ import org.jspecify.annotations.Nullable;
 public final class HttpCall {
 
   /**
-   * The default size limit of a response body, in bytes. It exceeds any valid response: a DynamoDB
-   * item is at most 400 KB.
+   * The default size limit of a response body, in bytes. It leaves room for the largest DynamoDB
+   * item, which has 400 KB.
    */
   public static final int MAX_BYTES = 1 << 20;
 
@@ -139,9 +139,9 @@ public final class HttpCall {
           connection.disconnect();
           throw new TooLargeException(maxBytes);
         }
-        // Check for an interrupt after each read, because a socket ignores interrupts. If a
-        // response trickles in, the read timeout never expires, and only the interrupt from the AWS
-        // SDK's timer ends the call.
+        // Check for an interrupt after each read, because the socket ignores interrupts. The AWS
+        // SDK interrupts this thread when a call takes too long. The read timeout is not enough,
+        // because it never expires while bytes keep trickling in.
         if (Thread.currentThread().isInterrupted()) {
           connection.disconnect();
           throw new InterruptedIOException("the answer took too long");

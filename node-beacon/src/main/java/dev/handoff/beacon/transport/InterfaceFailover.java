@@ -39,7 +39,8 @@ final class InterfaceFailover {
   }
 
   /**
-   * Tries each interface until one gets a response.
+   * Tries each interface until one gets a response. An error that is not retryable is thrown
+   * immediately.
    *
    * @throws IOException if all interfaces fail; it wraps the first error, and has the others as
    *     suppressed exceptions

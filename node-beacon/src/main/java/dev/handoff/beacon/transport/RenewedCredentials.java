@@ -40,7 +40,7 @@ public final class RenewedCredentials<T> {
   @FunctionalInterface
   public interface Source<T> {
     /**
-     * Fetches new credentials.
+     * Returns the SDK's current credentials, which the SDK first renews if necessary.
      *
      * @throws IOException if the issuer refuses or does not answer
      */

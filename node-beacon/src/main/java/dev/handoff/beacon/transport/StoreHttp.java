@@ -148,8 +148,9 @@ public final class StoreHttp {
       return HttpCall.send(
           request.method, request.url, request.headers, request.body, request.limits, current);
     } catch (IOException e) {
-      // Replace the socket factory only if no concurrent call has done so. If several calls fail on
-      // one dead address, the later ones would otherwise mark its working replacement as failed.
+      // Switch to a socket factory that avoids the failed address, unless another call has already
+      // switched. Several concurrent calls may fail on the same dead address. If each of them
+      // switched, the later calls would mark the new, working address as failed.
       if (isRetryable(e)) {
         sockets.replace(destination, current, current.afterFailure());
       }

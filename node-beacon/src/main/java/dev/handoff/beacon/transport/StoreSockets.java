@@ -178,13 +178,15 @@ final class StoreSockets extends SSLSocketFactory {
         return List.of(store.getAddress());
       }
     }
-    // DNS has failed, so fall back to the last address that worked. For example, no name server can
-    // reply if another tool has made a floating IP the source of all packets and the cloud has
-    // moved that IP. The node must still reach the store to read the order to remove the IP.
+    // DNS has failed, so fall back to the store address that worked last. The node may need the
+    // store in order to repair DNS. For example, another tool may have made a floating IP the
+    // source of all packets. Once that IP moves away, DNS replies are lost until the node reads its
+    // order to remove the IP.
     InetAddress last = lastWorkingAddress;
-    // If the last working address has just failed, ask the cloud's name server, but keep the failed
-    // addresses as candidates so that they are retried in turn. For example, a private endpoint may
-    // time out once, while the cloud returns only unreachable public addresses.
+    // Ask the cloud's name server if no address has worked yet, or if the last working address has
+    // just failed. Keep the failed addresses as candidates, because they may be the only reachable
+    // ones. For example, a private endpoint may time out once, and the cloud's name server may know
+    // only public addresses.
     return last != null && (failedAddresses.isEmpty() || !failedAddresses.getLast().equals(last))
         ? List.of(last)
         : Stream.concat(

@@ -25,8 +25,8 @@ import org.jspecify.annotations.Nullable;
  * missing epoch as zero.
  *
  * <p>Lists, maps and {@link OmittedIfFalse} booleans may be missing. They are omitted when empty or
- * false, to keep heartbeats small, which are written every second or two. Lists and maps must not
- * contain null.
+ * false, because heartbeats are written every second or two and should be small. Lists and maps
+ * must not contain null.
  */
 final class CompleteRecords implements TypeAdapterFactory {
 

@@ -8,8 +8,8 @@ package dev.handoff.events.link;
  *     detect replays
  * @param echo the newest {@code sentAt} that the sender has received from the recipient, or zero if
  *     it has received none
- * @param promise whether the sender renews the recipient's lease, by promising not to report that
- *     lease as expired until one heartbeat timeout after {@code echo}
+ * @param promise whether the sender renews the recipient's lease. If true, the sender will not
+ *     report the lease as expired before {@code echo} plus one heartbeat timeout
  * @param beat the sequence number of the sender's newest heartbeat
  * @param stored whether the store has acknowledged that heartbeat
  * @param nudges the number of urgent heartbeats that the sender has sent. An increase means that

@@ -12,8 +12,8 @@ public sealed interface Constraint {
   record ByRule(String group, Rule rule, Score score) implements Constraint {}
 
   /**
-   * Places {@code group} on the same node as {@code with}, with the strength given by {@code
-   * score}.
+   * Places {@code group} on the same node as {@code with}, or on a different node if {@code score}
+   * is negative. An infinite score is mandatory, and a finite score is a preference.
    *
    * @param influence whether the scores of {@code group} may cause {@code with} to move, or null to
    *     use the {@code critical} setting of the resources in {@code group}

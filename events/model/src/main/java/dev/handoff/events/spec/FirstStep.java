@@ -12,9 +12,11 @@ public final class FirstStep {
   private FirstStep() {}
 
   /**
-   * Returns the next spec without the exclusive services that it adds, and without references to
-   * them. The services that start after an added service are left out too. For example, a database
-   * must not run while its renamed mount is missing.
+   * Returns the spec for the first step of a two-step change. It is the next spec without its newly
+   * added exclusive services, and without references to them.
+   *
+   * <p>The exclusive services that start after an added service are left out too. For example, a
+   * database must not run while its renamed mount is missing.
    */
   public static ClusterSpec of(ClusterSpec current, ClusterSpec next) {
     List<String> newServices = addedServices(current, next);
@@ -39,14 +41,17 @@ public final class FirstStep {
   }
 
   /**
-   * Returns the names of the exclusive services that the next spec adds to any group, compared with
-   * the current spec.
+   * Returns the names of the exclusive services that the next spec adds to any group. External and
+   * unmanaged services are not included.
    */
   public static List<String> addedServices(ClusterSpec current, ClusterSpec next) {
     return next.groups().stream().flatMap(group -> servicesMissingFrom(current, group)).toList();
   }
 
-  /** Returns the exclusive services of a group that the same group of another spec lacks. */
+  /**
+   * Returns the names of the group's exclusive services that the other spec does not have in that
+   * group. External and unmanaged services are not included.
+   */
   public static Stream<String> servicesMissingFrom(ClusterSpec other, GroupSpec group) {
     return group.controlledServices().stream()
         .map(Service::name)
@@ -54,9 +59,9 @@ public final class FirstStep {
   }
 
   /**
-   * Returns a location constraint on a deferred service as a constraint on that service's group,
-   * and any other constraint unchanged. If the constraint were dropped along with the service, the
-   * rest of the group could move to another node.
+   * Moves a location constraint from a service to its group, if the service is deferred to the
+   * second step of the spec change. If the constraint were dropped with the service, the rest of
+   * the group could move away. Returns any other constraint unchanged.
    */
   private static Constraint retargetLocationToGroup(
       Constraint constraint, ClusterSpec next, List<String> deferredServices) {

@@ -61,7 +61,7 @@ public record GroupSpec(
   /**
    * Returns the group's first floating private IP, at which the other nodes can reach the owner, or
    * empty if the group has none. Other address types are unsuitable: the nodes may be unable to
-   * reach a public IP, and each node has a route's destination as a local address.
+   * reach a public IP, and a route's destination may be a local address on every node.
    */
   public Optional<String> sharedAddress() {
     return resources.stream()

@@ -44,8 +44,8 @@ public record Monitor(
   }
 
   /**
-   * Returns a monitor with the service type's built-in check, for a service whose configured
-   * monitors do not include that check. The monitor has the default timing. Its {@code on-fail}
+   * Returns a monitor that runs the built-in check of the service's type. It is used if no
+   * configured monitor runs that check. The monitor has the default timing. Its {@code on-fail}
    * action is the first configured action other than {@code ignore}, or {@code restart} if there is
    * none.
    */

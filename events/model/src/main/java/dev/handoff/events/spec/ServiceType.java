@@ -78,9 +78,9 @@ public sealed interface ServiceType {
   /** A systemd unit. */
   record Systemd(String unit) implements ServiceType {
     /**
-     * The maximum total start time of a unit that is still starting when its {@code start-timeout}
-     * expires, and is allowed to finish. The value equals the start timeout of {@code
-     * mariadb.service}.
+     * The maximum total time that a systemd unit may take to start. If a unit is still starting
+     * when its {@code start-timeout} expires, it may continue up to this limit. The value equals
+     * the start timeout of {@code mariadb.service}.
      */
     public static final Duration MAX_START_TIME = Duration.ofMinutes(15);
 

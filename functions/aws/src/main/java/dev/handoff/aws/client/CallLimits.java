@@ -74,9 +74,9 @@ public record CallLimits(Duration attemptTimeout, Duration callTimeout, RetryStr
 
   private static RetryStrategy buildRetryStrategy(
       StandardRetryStrategy.Builder builder, int maxAttempts, BackoffStrategy backoff) {
-    // Disable the circuit breaker, because an outage uses up the SDK's retry budget. Otherwise, if
-    // the store failed for a minute, a warm function would give up at the first error of the next
-    // failover.
+    // Disable the SDK's circuit breaker, because it stops retrying after many failed calls.
+    // Otherwise, after a one-minute outage of the state store, the next failover would give up at
+    // its first error.
     return builder
         .circuitBreakerEnabled(false)
         .maxAttempts(maxAttempts)
@@ -94,8 +94,8 @@ public record CallLimits(Duration attemptTimeout, Duration callTimeout, RetryStr
    */
   public <B extends AwsClientBuilder<B, ?> & SdkSyncClientBuilder<B, ?>> B configure(
       B builder, Region region, @Nullable URI endpoint, AwsCredentialsProvider credentials) {
-    // Wrap the shared credentials provider, because closing an SDK client also closes the provider
-    // that the client was given.
+    // Give the client a wrapper that cannot be closed. Otherwise, closing this client would also
+    // close the credentials provider, which other clients share.
     @SuppressWarnings("UnnecessaryMethodReference")
     AwsCredentialsProvider shared = credentials::resolveCredentials;
     Duration halfTimeout = attemptTimeout.dividedBy(2);
@@ -116,8 +116,8 @@ public record CallLimits(Duration attemptTimeout, Duration callTimeout, RetryStr
                     halfTimeout.compareTo(MAX_CONNECT_TIMEOUT) < 0
                         ? halfTimeout
                         : MAX_CONNECT_TIMEOUT)
-                // Set a socket timeout too, because no other timeout ends a read that blocks after
-                // the response has started to arrive.
+                // Set a socket timeout too, because the SDK's other timeouts do not interrupt a
+                // response that stalls halfway.
                 .socketTimeout(attemptTimeout));
     return endpoint == null ? builder : builder.endpointOverride(endpoint);
   }

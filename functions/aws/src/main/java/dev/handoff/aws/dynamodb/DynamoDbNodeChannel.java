@@ -44,8 +44,8 @@ import software.amazon.awssdk.services.dynamodb.model.UpdateItemRequest;
 public final class DynamoDbNodeChannel implements NodeChannel {
 
   /**
-   * The condition expression that the stored orders have the same incarnation as the new orders,
-   * and a lower revision. It is false if the item does not exist.
+   * A condition expression that is true if the stored orders are older than the new orders: they
+   * have the same incarnation and a lower revision. It is false if the item does not exist.
    */
   private static final String STORED_ORDERS_ARE_OLDER =
       "ordersIncarnation = :incarnation AND ordersRevision < :revision";
@@ -137,8 +137,8 @@ public final class DynamoDbNodeChannel implements NodeChannel {
       }
       return new Sent.Done();
     } catch (ConditionalCheckFailedException e) {
-      // Report success if the stored orders equal ours, because the condition also fails when the
-      // SDK retries a successful write whose response was lost.
+      // Report success if our orders are already stored. This can happen if the write succeeded but
+      // its response was lost: the SDK then retries, and the retry fails the condition.
       boolean alreadyStored = stringValue(Json.write(orders)).equals(e.item().get(Tables.ORDERS));
       return alreadyStored ? new Sent.Done() : new Sent.Superseded();
     } catch (SdkException e) {

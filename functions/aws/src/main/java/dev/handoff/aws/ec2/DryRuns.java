@@ -117,7 +117,8 @@ public final class DryRuns {
 
   /**
    * Returns the calls that a failover would make and that EC2 denies. The calls for a private IP
-   * have no dry run, so this method instead checks the tags that their permission depends on.
+   * have no dry run, so this method instead checks the tags that their permission depends on. The
+   * fencing call is checked only for {@code fence: stop}.
    *
    * @return the denied calls, or an empty Optional if the result is unknown, for example because
    *     EC2 throttled a call or did not respond
@@ -252,9 +253,9 @@ public final class DryRuns {
       } else if (address instanceof Address.Route route
           && node.equals(assignment.owner())
           && assignment.fallback() == null) {
-        // Use the owner, to which the route already points, as the dry run's target, because EC2
-        // emulators ignore DryRun for routes and would change the route. One target is enough,
-        // because the permission depends only on the route table.
+        // Dry-run the route only with its current target, the owner, because EC2 emulators ignore
+        // DryRun and would really change the route. Other targets need no check, because the
+        // permission depends only on the route table.
         for (String table :
             route.tables().stream()
                 .filter(id -> routeNeedsDryRun(record, route, tables.get(id)))
@@ -271,10 +272,10 @@ public final class DryRuns {
   }
 
   /**
-   * Returns whether a route needs a dry run in the given table. It does not if its dry run has
-   * passed since the last apply, and the table still has the installation's tag. CloudTrail logs a
-   * dry run as {@code ReplaceRoute}, so a dry run every minute would keep triggering any alarm on
-   * route changes.
+   * Returns whether a route needs a dry run in the given table. The result is false if a dry run
+   * has passed since the spec was last applied, and the table still has the installation's tag.
+   * CloudTrail logs a dry run as {@code ReplaceRoute}, so a dry run every minute would keep
+   * triggering any alarm on route changes.
    *
    * @param table the route table, or null if EC2 does not list it
    */
@@ -364,9 +365,9 @@ public final class DryRuns {
     return switch (address) {
       case Address.ElasticIp eip -> buildAssociateDryRuns(spec, eip);
       case Address.Route route -> buildRouteDryRuns(spec, route);
-      // Skip private IPs, because EC2 has no dry run for them (see untestablePermissions). Skip
-      // public IPs, because they exist only on Oracle Cloud; the network check of `handoff doctor`
-      // reports that error.
+      // Skip private IPs, because EC2 has no dry run for them. Skip public IPs, because they exist
+      // only on Oracle Cloud. If an AWS spec has a public IP, the network check of `handoff doctor`
+      // reports the mistake.
       case Address.PrivateIp _, Address.PublicIp _ -> List.of();
     };
   }

@@ -493,8 +493,8 @@ public final class Ec2Calls {
         if (allAttemptsThrottled) {
           return new ChangeResult.Throttled(finalDetail);
         }
-        // Report a persistent authentication failure as Refused, because an operator must fix the
-        // credentials, and only a refusal triggers an immediate alert.
+        // If EC2 still rejects the credentials, return Refused, because only that result triggers
+        // an immediate alert. An operator must fix the credentials.
         return failure.isUnauthenticated()
             ? new ChangeResult.Refused(failure.code(), finalDetail, outcomeUnknown)
             : new ChangeResult.GivenUp(finalDetail, outcomeUnknown);

@@ -25,10 +25,11 @@ import software.amazon.awssdk.services.ec2.model.TerminateInstancesRequest;
 public final class Ec2Fence implements Fence {
 
   /**
-   * The minimum age of an instance's last heartbeat at which the instance is considered terminated
-   * if EC2 does not list it. EC2 may not list a new instance for some minutes, and lists a
-   * terminated instance for about an hour. The value lies between these two times, with a margin
-   * for a wrong node clock.
+   * The heartbeat age after which an instance that EC2 does not list is assumed to be terminated.
+   *
+   * <p>EC2 may take some minutes to list a new instance, and keeps listing a terminated instance
+   * for about an hour. The value lies between these two times, with a margin for a wrong node
+   * clock.
    */
   static final Duration ASSUME_TERMINATED_AFTER = Duration.ofMinutes(30);
 
@@ -70,9 +71,9 @@ public final class Ec2Fence implements Fence {
     if (!(stopResult instanceof ChangeResult.Done || stopResult instanceof ChangeResult.Refused)) {
       return new Fenced.NotYet(stopResult.detail());
     }
-    // Read the instance's state even if EC2 refused to stop it, because the instance may be off
-    // anyway. For example, EC2 refuses to stop a one-time spot instance that it has just reclaimed,
-    // and a role without the permission is refused even if the instance is off.
+    // Read the instance's state even if EC2 refused the stop, because the instance may already be
+    // off. For example, EC2 refuses to stop a one-time spot instance even after reclaiming it. A
+    // missing permission also causes a refusal, whatever the instance's state.
     return switch (calls.readInstance(instanceId, RetryMode.UNTIL_TIMEOUT)) {
       case Listing.Complete<Instance>(var byId) ->
           toFencingResult(instanceId, byId.get(instanceId), stopResult);
@@ -110,8 +111,8 @@ public final class Ec2Fence implements Fence {
     String state = "it is " + instance.state().nameAsString();
     return switch (instance.state().name()) {
       case STOPPED, TERMINATED -> new Fenced.Off();
-      // Ignore the result of our stop call, because the instance will be off soon, even if another
-      // caller requested the stop.
+      // Report NotYet even if EC2 refused our stop call, because the instance will be off soon.
+      // Another caller may have stopped it.
       case STOPPING, SHUTTING_DOWN -> new Fenced.NotYet(state);
       case PENDING, RUNNING, UNKNOWN_TO_SDK_VERSION -> resultForUnconfirmedStop(stopResult, state);
     };

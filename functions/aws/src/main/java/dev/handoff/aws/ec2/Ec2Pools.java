@@ -155,8 +155,8 @@ public final class Ec2Pools implements Pools {
       request.accept(client);
       return new Result.Done();
     } catch (SdkException | UncheckedIOException e) {
-      // Treat any ValidationError as "no lifecycle hook is waiting", because Auto Scaling has no
-      // specific error code for a hook that is missing or not waiting.
+      // Assume that a ValidationError means that the lifecycle hook is missing or has no pending
+      // action. Auto Scaling has no more specific error code for these cases.
       boolean noHookIsWaiting =
           e instanceof AwsServiceException refused
               && refused.awsErrorDetails() != null

@@ -154,8 +154,8 @@ final class Ec2Routes implements RouteKind {
           ? new ChangeResult.Done()
           : replaceRoute(entry, targetId, isEvaluationCurrent);
     }
-    // Create the route, and replace it instead if it already exists. It can exist if our read was
-    // stale, or if an earlier attempt succeeded but its response was lost.
+    // Create the route. If EC2 reports that the route already exists, replace it. That can happen
+    // if our read was stale, or if an earlier attempt succeeded but its response was lost.
     ChangeResult created = createRoute(entry, targetId, isEvaluationCurrent);
     return created.isRefusedWith("RouteAlreadyExists")
         ? replaceRoute(entry, targetId, isEvaluationCurrent)

@@ -20,8 +20,8 @@ public interface AddressKind<A extends Address> {
   /** Whether a read that fails with a temporary error is retried. */
   enum RetryMode {
     /**
-     * The read is not retried. This is for optional reads that only avoid a call or explain a
-     * result, and so must not delay a failover.
+     * The read is not retried. For example, a read that only avoids a needless call or explains a
+     * result must not delay a failover.
      */
     ONE,
     /** The read is retried until its timeout, because the caller needs the result. */

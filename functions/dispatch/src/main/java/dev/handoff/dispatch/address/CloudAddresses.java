@@ -125,9 +125,9 @@ public final class CloudAddresses implements Addresses {
       return refuseForMissingInterface(address, move.to());
     }
     Destination to = new Destination(move.to(), networkInterface, move.fromAnotherNode());
-    // Skip the early check for a newer evaluation if the address comes from another node. This is
-    // safe, because the AddressKind checks before each mutating call anyway. The early check only
-    // avoids needless reads.
+    // If the address comes from another node, skip the first isCurrent check to start the move
+    // sooner. This is safe, because the handler checks isCurrent before each change in the cloud.
+    // The first check only saves needless reads.
     return changeAddressIfCurrent(
         address,
         move.fromAnotherNode() ? () -> true : isCurrent,
@@ -208,9 +208,9 @@ public final class CloudAddresses implements Addresses {
 
     private Moved determineMoveOutcome(
         ClusterSpec spec, A address, ChangeResult result, Place expectedPlace) {
-      // If an attempt got no response, read the address back, because the attempt may have taken
-      // effect. A retry may even have been refused for that reason. If the read fails too, the
-      // controller repeats the call.
+      // If a call got no response, check where the address points, because the call may have
+      // worked. Check even if a retry was refused: the cloud may refuse a change that is already
+      // done. If this read fails too, the controller repeats the call.
       boolean mayBeDone = result.outcomeUnknown() && !(result instanceof ChangeResult.NotCurrent);
       return mayBeDone && kind.locateOnce(spec, address).equals(expectedPlace)
           ? new Moved.Accepted(address)

@@ -12,14 +12,14 @@ import org.jspecify.annotations.Nullable;
  *
  * @param interfaces the nodes' network interfaces, by ID
  * @param missingIds the IDs that the cloud does not know
- * @param primaryIps maps each of the spec's private IPs that is the primary IP of an interface in
- *     the nodes' subnet to the ID of that interface
+ * @param primaryIps the IDs of interfaces, by their primary IP. It shows which of the spec's
+ *     private IPs are primary IPs in the nodes' subnet, and so cannot move
  * @param installationTags maps the ID of each resource that needs the tag {@code handoff} to the
  *     tag's value, or to an empty string if the tag is missing
  * @param heldByServices maps the ID of each public IP that belongs to a managed service, such as a
  *     NAT gateway, to a description of that service
- * @param publicTables maps each route table whose default route to an internet gateway is needed by
- *     a node's own or floating public IP to the name of that node
+ * @param publicTables the route tables that must keep their default route to an internet gateway,
+ *     because a node's own or floating public IP needs it. Each table maps to the name of that node
  * @param cloudSpecificFindings the findings of this cloud's specific rules about the addresses, and
  *     about resources that could not be read
  * @param storeAccessFindings the findings about nodes that may lose their connection to the store

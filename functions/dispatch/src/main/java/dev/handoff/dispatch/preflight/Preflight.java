@@ -174,8 +174,9 @@ public record Preflight(
               "run 'handoff enroll' again, or 'terraform apply' if you have installed with Terraform; by hand: "
                   + retagCommand));
     }
-    // Report a resource of another installation as a definite error. For example, a staging
-    // pipeline may have been given the production spec.
+    // The resource's tag names another Handoff installation. Report that as an error in the spec,
+    // because the spec may be meant for that installation. For example, a staging pipeline may have
+    // been given the production spec.
     return Optional.of(
         NetworkFinding.specError(
             id,
@@ -237,9 +238,9 @@ public record Preflight(
   }
 
   /**
-   * Returns a finding if a node lacks the private IP that an Elastic IP maps to, or if that is the
-   * node's primary IP and another Elastic IP uses it. Only the cloud's data, not the spec, shows a
-   * node's private IPs and which is primary.
+   * Returns a finding if an Elastic IP cannot use the private IP that the spec names for this node.
+   * Either the node does not have that private IP, or it is the node's primary IP and another
+   * Elastic IP already uses it. The spec alone shows neither problem.
    */
   private static Optional<NetworkFinding> checkElasticIpMapping(
       ClusterSpec spec, Address.ElasticIp ip, String node, Nic nic) {

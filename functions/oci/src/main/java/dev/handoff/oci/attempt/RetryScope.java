@@ -12,7 +12,7 @@ import java.util.function.Supplier;
 
 /**
  * A sequence of OCI calls with a shared deadline. Retries transient errors with backoff and jitter.
- * Tracks whether a mutating call got no response. Not thread-safe.
+ * Tracks whether a mutating call got a server error or no response. Not thread-safe.
  */
 public final class RetryScope {
 
@@ -63,8 +63,9 @@ public final class RetryScope {
 
   /**
    * Makes an update that is conditional on an ETag. Checks before each attempt that this evaluation
-   * is still the newest. If the update gets no response, returns {@link OciResult.Stale} instead of
-   * retrying, because reading the resource again shows whether the update was applied.
+   * is still the newest. If the update gets a temporary server error or no response, returns {@link
+   * OciResult.Stale} instead of retrying, because reading the resource again shows whether the
+   * update was applied.
    *
    * @param action the OCI operation name
    */

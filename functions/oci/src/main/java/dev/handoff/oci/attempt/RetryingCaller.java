@@ -97,8 +97,8 @@ public final class RetryingCaller {
 
   private <T> Optional<T> runRetryRound(
       Predicate<BmcException> isExpectedError, String description, Supplier<T> call) {
-    // Give the scope a throwaway AttemptTimeout, because the state store's clients have a fixed
-    // timeout that is not extended when OCI is slow.
+    // Create an AttemptTimeout only because RetryScope requires one. Its value has no effect,
+    // because the state store's clients have a fixed timeout.
     var fixedTimeout = new AttemptTimeout(AttemptTimeout.LONGEST);
     RetryScope scope = new RetryScope(time, fixedTimeout, RETRY_TIMEOUT, MAX_ATTEMPTS, () -> true);
     List<BmcException> errors = new ArrayList<>();

@@ -87,9 +87,9 @@ public final class Inspection {
     }
     Parallel.map(addresses, address -> checkAddress(address, vnicsByNode))
         .forEach(findings::addAll);
-    // If no VNIC could be read, report each 404 as unreadable rather than missing, because OCI also
-    // returns 404 for a missing permission. A wrong ID is the likely cause only if the caller can
-    // read other VNICs.
+    // If no VNIC could be read, report each 404 as "unreadable" rather than "missing". OCI also
+    // returns 404 for a missing permission, so a 404 suggests a wrong ID only if other VNICs are
+    // readable.
     if (vnicsByNode.isEmpty()) {
       findings.addAll(new TreeMap<>(notFoundById).values());
     }

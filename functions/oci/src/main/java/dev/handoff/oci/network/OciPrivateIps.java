@@ -180,8 +180,8 @@ final class OciPrivateIps extends OciAddressKind<PrivateIp> {
     if (!(created instanceof OciResult.Refused)) {
       return created;
     }
-    // Look the IP up again and assign it, because OCI may have refused to create an IP that another
-    // evaluation or an operator has just created.
+    // If OCI refused to create the IP, look it up again and assign it. Another evaluation or an
+    // operator may have just created the same IP.
     OciResult<Optional<IpObject>> assigned =
         resolveIpIdAndRun(
             family, subnet, address, scope, id -> family.moves().moveTo(id, vnic, scope));

@@ -74,8 +74,8 @@ final class OciRoutes extends OciAddressKind<Route> implements RouteKind {
     }
     OciResult<IpObject> ip = scope.read("GetPrivateIp", () -> privateIps.get(target));
     if (ip instanceof OciResult.Refused<IpObject> refused && refused.isNotFoundOrForbidden()) {
-      // Do not report the route as a blackhole, because OCI returns the same 404 for a deleted
-      // target and for a working target that we are not permitted to see.
+      // Pass false for "blackhole", because the route's target may still work. OCI returns the same
+      // 404 for a deleted target and for a target that we are not permitted to see.
       return new OciResult.Done<>(new NextHop.Other(target + NotFoundOrForbidden.HINT, false));
     }
     return ip.then(targetIp ->

@@ -57,8 +57,8 @@ final class PublicIps extends OciAddressKind<Address.PublicIp> {
 
   @Override
   Located locate(ClusterSpec spec, Address.PublicIp address, RetryScope scope) {
-    // Also locate the private IP to which the public IP is bound, only to fill the caches. A
-    // failover moves that private IP, and the cached data saves it three lookups.
+    // If the public IP is bound to a secondary private IP, also read that private IP to fill the
+    // caches. This saves three lookups when a failover has to move the private IP.
     Both<Optional<Located>, Located> both =
         Parallel.both(
             () ->
@@ -214,8 +214,8 @@ final class PublicIps extends OciAddressKind<Address.PublicIp> {
           return new OciResult.Refused<>(0, "Never", reason);
         }
         case PublicIpStep.Wait(boolean isMovingToTarget, String reason) -> {
-          // Trust an assignment in progress only if we have sent at most one request. A second
-          // request means that the first failed silently, so the second may fail too.
+          // Assume that a pending assignment to the target will succeed, unless we had to repeat
+          // the request. If the first request failed silently, the next request may fail too.
           accepted = isMovingToTarget && requestsSent <= 1;
           detail = "%s, sent %d times".formatted(reason, requestsSent);
         }
@@ -232,8 +232,8 @@ final class PublicIps extends OciAddressKind<Address.PublicIp> {
         }
       }
       if (!scope.tryPause(retries.pollInterval())) {
-        // At the deadline, report success if OCI has accepted the request and the IP is still
-        // moving to the target. Otherwise give up.
+        // Stop polling, because the deadline is reached. Report success only if the IP is moving to
+        // the target and we did not have to repeat the request.
         return accepted ? fetched : new OciResult.GivenUp<>(detail);
       }
     }

@@ -125,9 +125,10 @@ public final class ServiceRoutes {
   }
 
   /**
-   * Returns the route tables in which the spec moves the default route, although a node's public IP
-   * depends on that route pointing to an internet gateway. Each table is mapped to the name of one
-   * affected node (see {@link CloudNetwork#publicTables}). Unreadable tables are omitted.
+   * Returns the route tables in which moving the default route would break a node's public IP. A
+   * public IP needs the default route to point to an internet gateway. Only readable tables whose
+   * default route the spec moves are included. Each table is mapped to the name of one affected
+   * node (see {@link CloudNetwork#publicTables}).
    *
    * @param vnicsByNode the VNIC of each node, by node name
    */
@@ -169,8 +170,8 @@ public final class ServiceRoutes {
   }
 
   private OciResult<ServiceAccess> readServiceAccess(ClusterSpec spec, String table) {
-    // Ignore the table's default route if Handoff moves it, because that route will point to one of
-    // the nodes or have no target, so it is no reliable path to Oracle's services.
+    // Ignore the default route if Handoff moves it, because it is then not a reliable path to
+    // Oracle's services. The route will point to one of the nodes, or have no target.
     boolean defaultRouteIsManaged = Preflight.defaultRouteTables(spec).contains(table);
     return tables
         .readRules(table, retries.newReadScope())

@@ -125,8 +125,9 @@ final class NewestBeats {
       Instant now) {
     Message newest = scan.newest();
     if (newest == null) {
-      // Fall back to the heartbeat saved in the bucket, because the stream is empty if it was
-      // recreated, and the last heartbeat from the previous stream still applies.
+      // The stream has no message, so use the heartbeat saved in the bucket. For example, a
+      // recreated stream is empty, but the node's last heartbeat from the previous stream is still
+      // valid.
       return storedBeat.filter(copy -> copy.text() != null).map(StoredBeat::toMessage);
     }
     if (storedBeat.isPresent() && storedBeat.get().isTombstoneFor(partition.streamId(), newest)) {

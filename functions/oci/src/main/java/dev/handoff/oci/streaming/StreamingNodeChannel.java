@@ -31,8 +31,9 @@ import org.jspecify.annotations.Nullable;
 public final class StreamingNodeChannel implements NodeChannel {
 
   /**
-   * The number of write conflicts after which sending a node's orders fails. Each competing write
-   * raises the stored revision, so the conflicts normally end sooner.
+   * The number of write conflicts after which sending a node's orders fails. The limit is rarely
+   * reached, because each competing write raises the stored revision, and retries stop once the
+   * stored orders are newer.
    */
   private static final int MAX_CONFLICTS = 32;
 

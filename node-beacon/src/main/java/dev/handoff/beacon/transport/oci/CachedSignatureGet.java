@@ -8,10 +8,11 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A repeated GET that reuses its signature for {@link #SIGNATURE_TTL}. Signing is most of a call's
- * cost (some ten milliseconds of CPU, because the beacon's code is not optimized). Reuse works
- * because only the date would differ between the requests, and Oracle's services accept a date for
- * five minutes.
+ * A GET request that is sent repeatedly, and reuses its signature for {@link #SIGNATURE_TTL}.
+ *
+ * <p>Signing is most of a call's cost: about ten milliseconds of CPU, because the beacon's code is
+ * not optimized. A signature can be reused because only the date would differ between the requests,
+ * and Oracle's services accept a date for five minutes.
  */
 final class CachedSignatureGet {
 

@@ -19,9 +19,10 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Urgent calls are coalesced to avoid cold starts: each container of the function handles one
  * call at a time, and one failure causes several urgent heartbeats within a second. An urgent call
- * stays open until its evaluation has ended, and one more call then covers all urgent heartbeats
- * since. This delays them little, because the running evaluation rereads the heartbeats every
- * second. A periodic evaluation may pause for longer, so later calls do not wait for it to end.
+ * stays open until its evaluation has ended, and a single further call then covers all urgent
+ * heartbeats that were stored in the meantime. Those heartbeats are hardly delayed, because the
+ * running evaluation rereads the heartbeats every second. A periodic evaluation may pause for
+ * longer, so later calls do not wait for it to end.
  */
 final class ControllerTrigger {
 

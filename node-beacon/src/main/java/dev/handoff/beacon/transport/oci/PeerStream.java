@@ -55,8 +55,9 @@ final class PeerStream {
   private static final int MAX_LOOKBACK_DOUBLINGS = 6;
 
   /**
-   * The age after which a cursor is discarded. A cursor gets this old if the beacon was paused, or
-   * has monitored the peer over the peer link instead.
+   * The maximum age of a stream cursor. An older cursor is replaced, because cursors expire after
+   * five minutes. A cursor gets this old only if the stream is not read, for example while the
+   * beacon is paused or monitors the peer over the peer link.
    */
   static final Duration MAX_CURSOR_AGE = Duration.ofMinutes(4);
 
@@ -64,8 +65,9 @@ final class PeerStream {
   static final Duration CURSOR_REFRESH_INTERVAL = Duration.ofMinutes(1);
 
   /**
-   * The number of messages in a response at which the cursor is advanced. With fewer messages, the
-   * next read repeats the same request.
+   * How many messages a read must return before the reader moves its stream cursor past them.
+   * Moving the cursor changes the request's URL, which then needs a costly new signature. It is
+   * cheaper to download a few messages again.
    */
   static final int MESSAGES_BEFORE_ADVANCE = 4;
 
@@ -161,7 +163,8 @@ final class PeerStream {
   }
 
   /**
-   * Reads to the end of the stream, and returns the peer's latest heartbeat.
+   * Reads the stream's new messages, and returns the latest heartbeat found so far. A long backlog
+   * may take several reads.
    *
    * @return the heartbeat, or null if it is missing or malformed
    * @throws StoreUnavailableException if the latest heartbeat cannot be determined
@@ -267,8 +270,8 @@ final class PeerStream {
     }
     Response response = call.send(OciRequest.post(URI.create(url + "/cursors"), input.toString()));
     if (response.status() == BAD_REQUEST && offset != null) {
-      // Start at the end of the stream, because the message at this offset is past the retention
-      // period.
+      // Start at the end of the stream instead, because the message at the requested offset has
+      // expired.
       return createCursor("LATEST", null, null);
     }
     JsonObject output = JsonParser.parseString(bodyOrThrow(response)).getAsJsonObject();
@@ -312,7 +315,8 @@ final class PeerStream {
       String json = new String(Base64.getDecoder().decode(base64Json), StandardCharsets.UTF_8);
       return PeerBeats.read(key, json);
     } catch (IllegalArgumentException _) {
-      return null; // Ignore invalid Base64, because it does not show whether the peer is alive.
+      // Treat a malformed heartbeat as missing, because it does not show that the peer is alive.
+      return null;
     }
   }
 
