@@ -68,9 +68,9 @@ final class ConsistencyChecks {
 
   /**
    * Warns if a group lists an exclusive service before an address that will not wait for the
-   * service. The controller moves all addresses before any service starts, regardless of their
-   * position. The listed order applies only to an address that the beacon adds to a network
-   * interface.
+   * service. The controller moves all addresses, regardless of their position, before the exclusive
+   * services start, or at the same time if the group has {@code overlap: true}. The listed order
+   * applies only to an address that the beacon adds to a network interface.
    */
   private void warnIfServicePrecedesAddress(GroupSpec group) {
     Service firstExclusive = null;

@@ -32,7 +32,8 @@ final class MonitorReader {
 
   /**
    * The default number of consecutive failed checks ({@code fall}) after which a monitor fails. It
-   * applies to checks that send a request or run a command.
+   * applies to checks that send a request or run a command, and to the implicit OCF monitor. It
+   * does not apply to the status command of a service of type {@code command}.
    */
   static final int DEFAULT_FALL = 3;
 

@@ -20,8 +20,8 @@ import org.yaml.snakeyaml.nodes.Tag;
  * are strings.
  *
  * <p>After reporting an error, a method returns a placeholder, such as empty text, zero or the
- * first choice, so that reading can continue. Placeholders are never used, because a file with
- * errors is rejected.
+ * first choice, so that reading can continue. Placeholders reach the validators but never a valid
+ * result, because a file with errors is rejected.
  */
 final class Scalars {
 

@@ -31,7 +31,7 @@ public interface CloudAccount extends AutoCloseable {
      *
      * @param region the region to open, or null for the region of the user's profile
      * @param compartment the OCID of the Oracle Cloud compartment to read, or an empty string on
-     *     AWS
+     *     AWS and if the caller lists no resources
      * @throws InvalidInputException if the region is unknown
      * @throws IOException if there are no credentials
      */
@@ -83,7 +83,9 @@ public interface CloudAccount extends AutoCloseable {
   PrimaryInterface primaryInterface(String instanceId) throws IOException;
 
   /**
-   * Returns the account's Elastic IPs on AWS, or its reserved public IPs on Oracle Cloud.
+   * Returns the account's Elastic IPs on AWS, or its reserved public IPs on Oracle Cloud. On Oracle
+   * Cloud, only the opened compartment and the compartments of the subnets that {@link
+   * #primaryInterface} has read are searched, and a compartment that denies access is skipped.
    *
    * @throws IOException if the cloud denies the lookup or does not answer
    */
@@ -147,7 +149,10 @@ public interface CloudAccount extends AutoCloseable {
    */
   Map<String, String> readInstallationTags(List<String> resourceIds) throws IOException;
 
-  /** Reads the cloud's current configuration of the network resources that the spec names. */
+  /**
+   * Reads the cloud's current configuration of the network resources that the spec names. A failed
+   * read does not throw, but is reported as a finding.
+   */
   CloudNetwork readNetwork(ClusterSpec spec);
 
   /**

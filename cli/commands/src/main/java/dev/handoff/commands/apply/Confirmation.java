@@ -41,8 +41,8 @@ public final class Confirmation {
   }
 
   /**
-   * Asks the operator for consent if the previewed change interrupts a group. Otherwise does
-   * nothing.
+   * Asks the operator for consent if the previewed change interrupts a group, or takes an address
+   * from outside the cluster. Otherwise does nothing.
    *
    * @param previewText supplies the text of the preview for the operator
    * @param lineReader reads a line from the terminal, and returns null at the end of the input. The

@@ -9,7 +9,7 @@ import java.util.regex.Pattern;
 
 /**
  * Reads the cluster's name from {@code cluster.yaml} in the current directory. This name is the
- * default of {@code --cluster}.
+ * default of {@code --cluster} in an installation, but is not used to choose among running labs.
  */
 final class SpecHere {
 

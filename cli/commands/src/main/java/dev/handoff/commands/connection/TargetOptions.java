@@ -154,7 +154,7 @@ public final class TargetOptions implements OptionSection {
 
   /**
    * Connects like {@link #openToChange}, to the cluster that {@code --cluster} names, or else to
-   * the cluster of the given spec.
+   * the cluster of the given spec. The spec is not used to choose among running labs.
    *
    * @throws InvalidInputException if the selection is ambiguous or invalid
    * @throws NoControllerException if there is no controller, or the lookup fails

@@ -15,7 +15,10 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import software.amazon.awssdk.regions.Region;
 
-/** Opens an account for {@code handoff init}, with the credentials that all commands use. */
+/**
+ * Opens an account for {@code handoff init} and {@code handoff enroll}, with the credentials that
+ * all commands use.
+ */
 public record UserAccounts(Map<String, String> environment) implements CloudAccount.Opener {
 
   @Override

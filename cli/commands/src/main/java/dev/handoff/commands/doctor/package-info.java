@@ -1,6 +1,6 @@
 /**
  * Implements {@code handoff doctor}, which finds problems that would prevent a failover and
- * suggests fixes. The checks are pure functions of the collected data, and change nothing.
+ * suggests fixes. The checks change nothing.
  *
  * <p>Start reading at {@code DoctorCommand}.
  */

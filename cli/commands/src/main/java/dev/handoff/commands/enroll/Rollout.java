@@ -72,8 +72,8 @@ record Rollout(List<Enrollment> nodes, BiConsumer<String, String> reportError) {
         return false;
       }
     }
-    // Test the download on the newest member, because it is the most similar to the instances that
-    // the pool will launch.
+    // Test the download on the last member. Unless the user has named the nodes, this is the newest
+    // member of its pool, and so the most similar to the instances that the pool will launch.
     List<Enrollment> members = nodes.stream().filter(each -> each.node().isPoolMember()).toList();
     return members.isEmpty() || tryStep(members.getLast(), members.getLast()::checkDownload);
   }

@@ -42,7 +42,8 @@ record AddressChecks(CloudName cloud, SequencedMap<String, PrimaryInterface> nod
   /**
    * Returns a warning for each public IP that is assigned to a node but was not chosen as a
    * floating IP. If such an IP is on the node's primary private IP, a failover replaces it on AWS,
-   * and is blocked by it on Oracle Cloud.
+   * and is blocked by it on Oracle Cloud. The list is empty if {@code usesPrimaryIp} is false,
+   * because the floating IP then moves on a secondary private IP.
    */
   List<String> checkConflictingPublicIps(
       List<String> chosenIds, List<CloudResource> allPublicIps, boolean usesPrimaryIp) {

@@ -100,7 +100,7 @@ interface IdLookup {
    *
    * @return the warnings that the user should read before the first failover
    * @throws InvalidInputException if an address can never move between the nodes, or if a resource
-   *     belongs to another installation
+   *     belongs to another installation or cluster
    * @throws IOException if the cloud denies the lookup or does not answer
    */
   List<String> checkSpec(ClusterSpec spec) throws InvalidInputException, IOException;

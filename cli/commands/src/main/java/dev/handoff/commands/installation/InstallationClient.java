@@ -108,8 +108,8 @@ public final class InstallationClient implements ClusterClient {
   }
 
   /**
-   * Returns the findings of the preflight checks for a spec. Faults that the live spec also has are
-   * omitted, so that an existing fault does not block an urgent change.
+   * Returns the findings of the preflight checks for a spec. Definite errors that the live spec
+   * also has are omitted, so that an existing error does not block an urgent change.
    */
   public List<NetworkFinding> newPreflightFindings(ClusterSpec spec) {
     Optional<ClusterSpec> live =

@@ -23,7 +23,8 @@ final class TakenNodes {
   private TakenNodes() {}
 
   /**
-   * Checks that none of the spec's instances belongs to another cluster.
+   * Checks that none of the spec's instances belongs to another cluster. Does nothing on Oracle
+   * Cloud.
    *
    * @throws ClusterClientException if an instance sends heartbeats for another cluster whose spec
    *     still lists the instance

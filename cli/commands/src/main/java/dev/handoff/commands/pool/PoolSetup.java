@@ -117,8 +117,8 @@ public record PoolSetup(
   }
 
   /**
-   * Returns whether the pool is in the live spec. Only then does the controller complete the pool's
-   * lifecycle hooks.
+   * Returns whether the pool is in the live spec of a cluster that is not being destroyed. If so,
+   * the controller completes the pool's lifecycle hooks.
    *
    * @throws IOException if the cluster's record cannot be read
    */

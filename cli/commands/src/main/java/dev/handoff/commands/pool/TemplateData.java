@@ -68,7 +68,8 @@ record TemplateData(RequestLaunchTemplateData data) {
 
   /**
    * Returns a copy with all the settings that a pool member needs. Settings that are already
-   * present stay unchanged.
+   * correct stay unchanged. An outdated beacon script that Handoff added is replaced, and so is a
+   * different value of the interfaces' tag {@code handoff}.
    *
    * @param defaultGroup the default security group of the VPC. It is added explicitly if the peer
    *     link's group would be the only one, because EC2 assigns the default only if the template

@@ -93,7 +93,8 @@ record UserData(String content) {
 
   /**
    * Returns a copy that runs the given beacon script last. The script replaces any beacon script
-   * that Handoff added earlier.
+   * that Handoff added earlier. If the user's own part already contains the script, returns only
+   * that part.
    */
   UserData withBeaconScript(String script) throws IOException {
     String added = new String(script.getBytes(StandardCharsets.UTF_8), ISO_8859_1);

@@ -196,8 +196,9 @@ restore() {
 }
 
 # Installs a configuration and, optionally, a package, and waits for a heartbeat. On failure, a
-# previously working beacon is rolled back. A beacon that has not stored a heartbeat before keeps
-# the new files, because it may only be waiting for a permission to take effect.
+# previously working beacon is rolled back. A beacon that is not running, or has stored no heartbeat
+# since it started, keeps the new files, because it may only be waiting for a permission to take
+# effect.
 # Arguments: the content of beacon.yaml, optionally followed by the arguments of receive_package.
 start_beacon() {
   refuse_edits "$1"

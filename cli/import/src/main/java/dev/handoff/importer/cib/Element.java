@@ -73,7 +73,7 @@ public final class Element {
    * Returns the time that an attribute specifies in seconds since the epoch, or null if the
    * attribute is absent.
    *
-   * @throws MalformedConfigurationException if the attribute is not a whole number
+   * @throws MalformedConfigurationException if the attribute is not a number
    */
   public @Nullable Instant parseEpochSeconds(String attribute)
       throws MalformedConfigurationException {

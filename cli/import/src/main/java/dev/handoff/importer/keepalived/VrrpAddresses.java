@@ -163,7 +163,8 @@ final class VrrpAddresses {
 
   /**
    * Returns whether a cloud CLI command unassigns one of the group's addresses or deletes one of
-   * its routes.
+   * its routes. If the group has a public IP, every {@code disassociate-address} command counts,
+   * whichever address it names.
    */
   boolean isReleasedBy(ShellCommand call) {
     List<String> words = call.words();

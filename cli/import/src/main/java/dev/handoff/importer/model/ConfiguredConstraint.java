@@ -50,7 +50,7 @@ public sealed interface ConfiguredConstraint {
   /**
    * Returns the constraint's score, or 0 if no score is set.
    *
-   * @throws MalformedConfigurationException if the value is neither a whole number nor an infinity
+   * @throws MalformedConfigurationException if the value is neither a number nor an infinity
    */
   default Score score() throws MalformedConfigurationException {
     return Values.parseScore(describe(), settings().get("score"));

@@ -30,7 +30,7 @@ public record EffectiveMeta(String id, Settings settings) {
    * Returns a meta-attribute such as {@code priority} or {@code resource-stickiness} as a score, or
    * 0 if it is not set.
    *
-   * @throws MalformedConfigurationException if the value is neither a whole number nor an infinity
+   * @throws MalformedConfigurationException if the value is neither a number nor an infinity
    */
   public Score score(String name) throws MalformedConfigurationException {
     return Values.parseScore(id + ": " + name, get(name));
@@ -40,7 +40,7 @@ public record EffectiveMeta(String id, Settings settings) {
    * Returns the {@code migration-threshold}, or INFINITY if it is not set. A negative value is
    * treated as 1.
    *
-   * @throws MalformedConfigurationException if the value is neither a whole number nor an infinity
+   * @throws MalformedConfigurationException if the value is neither a number nor an infinity
    */
   public Score migrationThreshold() throws MalformedConfigurationException {
     Score threshold =

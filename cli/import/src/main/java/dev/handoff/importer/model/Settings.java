@@ -67,7 +67,7 @@ public record Settings(Map<String, Setting> byName) {
   /**
    * Returns a setting as a whole number, or the default value if the setting is absent.
    *
-   * @throws MalformedConfigurationException if the value is not a whole number
+   * @throws MalformedConfigurationException if the value is not a number
    */
   public long longValue(String name, long defaultValue) throws MalformedConfigurationException {
     Setting setting = get(name);

@@ -55,7 +55,7 @@ public final class Values {
   /**
    * Parses a score, or returns 0 if the setting is null.
    *
-   * @throws MalformedConfigurationException if the value is neither a whole number nor an infinity
+   * @throws MalformedConfigurationException if the value is neither a number nor an infinity
    */
   public static Score parseScore(String settingName, @Nullable Setting setting)
       throws MalformedConfigurationException {

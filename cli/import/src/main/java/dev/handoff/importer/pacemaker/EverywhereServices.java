@@ -41,8 +41,9 @@ record EverywhereServices(Configuration configuration, Layout layout, Remarks re
           "priority");
 
   /**
-   * Converts a clone into services, and adds them to the first group with which the clone has a
-   * mandatory colocation. If there is no such group, the services get a new group.
+   * Converts a clone into services, and adds them to a group with which the clone has a mandatory
+   * colocation. If several resources are colocated with the clone, the one whose ID sorts first
+   * determines the group. If there is no such group, the services get a new group.
    */
   void convertClone(Clone clone) throws MalformedConfigurationException {
     Set<String> groupedIds = Layout.selfAndMemberIds(clone);
@@ -230,7 +231,8 @@ record EverywhereServices(Configuration configuration, Layout layout, Remarks re
   /**
    * Transfers the location and colocation constraints of a group's previous first member to the
    * group, after services were inserted before that member. This preserves the member's
-   * preferences, because the first member determines a group's node.
+   * preferences, because the first member determines a group's node. In an opt-in cluster, only the
+   * colocations are transferred to the group.
    */
   private void transferConstraintsToGroup(String previousFirstId, Group group)
       throws MalformedConfigurationException {

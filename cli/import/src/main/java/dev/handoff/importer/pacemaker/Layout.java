@@ -97,8 +97,8 @@ final class Layout {
   /**
    * Reports the colocations between a group whose members the import has changed and an outside
    * resource. Such a colocation may now select another node, because its effect depends on the
-   * group's first and last members. A mandatory colocation with a merged address is unaffected, and
-   * is not reported.
+   * group's first and last members. A mandatory colocation in which the outside resource follows a
+   * merged address is unaffected, and is not reported.
    */
   void reportAffectedColocations(Remarks remarks) throws MalformedConfigurationException {
     for (String id : regroupedIds) {

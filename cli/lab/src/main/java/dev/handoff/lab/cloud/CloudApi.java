@@ -42,8 +42,8 @@ public final class CloudApi implements Addresses {
   private static final Duration DELAY = Duration.ofSeconds(2);
 
   /**
-   * The longest time after which an abandoned call may still take effect. The value is the same as
-   * for EC2.
+   * The longest time after which an abandoned call may still take effect. The value is close to the
+   * default for EC2.
    */
   private static final Duration LATE_BOUND = Duration.ofSeconds(12);
 

@@ -18,8 +18,9 @@ import org.jspecify.annotations.Nullable;
  * A TCP forwarder on a loopback port, which stands in for a floating IP.
  *
  * <p>As when a real address moves, changing the target resets existing connections. New connections
- * are reset if there is no target, or if the target is not listening. While {@linkplain #blackhole
- * blackholed}, the forwarder accepts connections and never responds, like a partitioned network.
+ * are reset if there is no target, or if the target is not listening. While {@linkplain
+ * #setBlackhole blackholed}, the forwarder accepts connections and never responds, like a
+ * partitioned network.
  */
 public final class Forwarder implements AutoCloseable {
 

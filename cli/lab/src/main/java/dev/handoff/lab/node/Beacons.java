@@ -17,9 +17,9 @@ import java.util.function.Function;
 public final class Beacons implements LabMachine.BeaconLauncher {
 
   /**
-   * The JVM flags of a lab beacon. They are the production flags, except for the heap limit. A lab
-   * beacon needs more heap, because it has the class path of the whole {@code handoff} command, and
-   * the JVM keeps the index of each opened jar on the heap.
+   * The JVM flags of a lab beacon. They differ from the production flags in {@code jvm.options}. Do
+   * not lower the heap limit: a lab beacon has the class path of the whole {@code handoff} command,
+   * and the JVM keeps the index of each opened jar on the heap.
    */
   private static final List<String> BEACON_FLAGS =
       List.of(

@@ -31,8 +31,8 @@ import java.util.regex.Pattern;
  * <ul>
  *   <li>A service's port becomes a per-node port in its command, environment and loopback checks.
  *   <li>Probes of other machines go to the node's {@link Gateways gateway}.
- *   <li>The {@link DemoServer} replaces systemd units, OCF agents, commands and programs that are
- *       not installed.
+ *   <li>The {@link DemoServer} replaces all systemd units, OCF agents and custom commands. It also
+ *       replaces programs that are not installed, and some external services.
  *   <li>An idle process stands in for an address on a network interface.
  * </ul>
  */
@@ -260,8 +260,8 @@ public final class LabPlans {
         NodePorts.loopbackPort(check).filter(p -> usesDemoServer || p == specPort).isPresent();
     return switch (check) {
       case Check.Http http when redirected ->
-          // If the service is simulated, keep only the check's URL, because only the real service
-          // can meet the check's other conditions.
+          // If the lab changed the service's type, keep only the check's URL, because only the real
+          // service can meet the check's other conditions.
           typeChanged
               ? Check.Http.ofUrl(withPort(http.url(), labPort))
               : http.withUrl(withPort(http.url(), labPort));
@@ -282,8 +282,8 @@ public final class LabPlans {
       case Check.Command _ -> new Check.Own();
       case Check.PidFile _, Check.Processes _, Check.Haproxy _ ->
           typeChanged ? new Check.Own() : check;
-      // Replace UDP and DNS checks of a simulated service with its built-in check, because the demo
-      // server speaks only HTTP.
+      // If the lab changed the service's type, replace UDP and DNS checks with the built-in check,
+      // because the demo server speaks only HTTP.
       case Check.Udp _, Check.Dns _ when typeChanged -> new Check.Own();
       case Check.Udp udp when redirected ->
           new Check.Udp(udp.host(), labPort, udp.send(), udp.expect());

@@ -28,7 +28,10 @@ final class ExpectationReader {
     this.problems = problems;
   }
 
-  /** Returns the step, or null if it is invalid. */
+  /**
+   * Returns the step, or null if none can be built. A returned step may still be invalid, so the
+   * caller must check the reported problems.
+   */
   @Nullable ScenarioStep read(Fields fields) {
     Expectation expectation = readExpectation(fields);
     return expectation == null ? null : new ScenarioStep.Expect(expectation);

@@ -30,7 +30,7 @@ public final class ScenarioPlayer {
     this.time = time;
   }
 
-  /** Runs the scenario. Returns true if every expectation was met. */
+  /** Runs the scenario. Returns true if every step succeeded. */
   public boolean run(Scenario scenario) {
     long startNanos = time.nanos();
     boolean ok = true;

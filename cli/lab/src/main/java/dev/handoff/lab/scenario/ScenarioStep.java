@@ -93,7 +93,8 @@ public sealed interface ScenarioStep {
    * Replaces a pool member. The pool launches a new member, and terminates the given node once the
    * new member is ready.
    *
-   * @param broken whether the new member's services fail to start
+   * @param broken whether the new member's demo servers respond with status 503. If the new member
+   *     does not become ready, it is terminated instead of the given node
    */
   record ReplaceNode(String node, boolean broken) implements Action {}
 

@@ -75,7 +75,10 @@ final class StepReader {
     this.problems = problems;
   }
 
-  /** Returns the step, or null if it is invalid. */
+  /**
+   * Returns the step, or null if none can be built. A returned step may still be invalid, so the
+   * caller must check the reported problems.
+   */
   @Nullable ScenarioStep read(Node node) {
     Fields step = Fields.of(node, "a step", problems);
     if (!step.isReadable()) {

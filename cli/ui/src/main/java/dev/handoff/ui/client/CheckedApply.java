@@ -50,7 +50,8 @@ public record CheckedApply(
   private record PreviousState(ClusterRecord record, @Nullable String text) {}
 
   /**
-   * Applies the spec, and waits for the nodes to accept or refuse it.
+   * Applies the spec, and waits for the nodes to accept or refuse it. Does not wait if there is no
+   * previous spec to restore, or if the command has no spec text.
    *
    * @throws ClusterClientException if the controller rejects the spec, if all reachable nodes
    *     refuse it, or if any reachable node refuses a spec that renames a service

@@ -101,7 +101,7 @@ public interface ClusterClient extends AutoCloseable {
    */
   Optional<String> specText() throws ClusterClientException;
 
-  /** Returns the cluster's location for display, such as {@code the lab}. */
+  /** Returns the cluster's location for display, such as {@code a lab on this machine}. */
   String describeLocation();
 
   @Override

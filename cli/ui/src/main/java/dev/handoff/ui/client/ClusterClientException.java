@@ -12,7 +12,9 @@ public final class ClusterClientException extends Exception implements IExitCode
   public enum Kind {
     /** The request is invalid for its target and was not sent. */
     INPUT,
-    /** The controller refused the request. */
+    /**
+     * The request was refused, its target was not found, or it did not have the requested result.
+     */
     REFUSED,
     /** The controller could not be reached, or was temporarily unable to handle the request. */
     UNREACHABLE

@@ -33,7 +33,7 @@ record BeatTrace(
 
   /**
    * The maximum number of heartbeats that one poll adds to the trace. A beacon sends at most ten
-   * heartbeats a second.
+   * regular heartbeats a second.
    */
   private static final int MAX_TICKS_PER_POLL = 50;
 

@@ -1,4 +1,4 @@
-/** The local HTTP server of the dashboard and the lab. */
+/** The lab's local HTTP server. The dashboard uses only its token generator. */
 @NullMarked
 package dev.handoff.ui.http;
 

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param location the cluster's location, for display
  * @param view the cluster at report time
  * @param excerpt the related journal entries
- * @param alerts the alerts for those entries, with the state at report time
+ * @param alerts the alerts that are reconstructed from those entries, without the cluster's state
  */
 public record HandoverReport(
     String location,

@@ -24,9 +24,9 @@ public record ClusterHealth(Level level, List<Problem> problems) {
 
   /** The health levels of a cluster, ordered from best to worst. */
   public enum Level {
-    /** Every group is served and can fail over. */
+    /** There is no problem and no open alert. A group may still be stopped on purpose. */
     OK,
-    /** Every group is served, but there is a problem. */
+    /** No group has an unintended outage, but there is a problem or an open alert. */
     DEGRADED,
     /** A group is in transition and will be served without intervention. */
     MOVING,
@@ -126,7 +126,7 @@ public record ClusterHealth(Level level, List<Problem> problems) {
     return new ClusterHealth(worst, problems);
   }
 
-  /** Returns a group's problem, or empty if it is served and can fail over. */
+  /** Returns a group's problem, or empty if it has none. An intended stop is not a problem. */
   private static Optional<Problem> findGroupProblem(GroupView group) {
     String name = group.name();
     String why = group.detail() == null ? "" : ": " + group.detail();

@@ -68,7 +68,7 @@ public record ClusterView(
 
   /**
    * The reason why a group or the cluster is on hold, which means that the controller does not move
-   * it.
+   * it. The move limit is an exception: a group at that limit still fails over.
    *
    * @param kind the name of the hold, such as {@code stop-failed}
    * @param node the node that could not be stopped or fenced, or null for other kinds of hold
@@ -254,8 +254,8 @@ public record ClusterView(
    * @param lastFailure the time of the last counted failure, or null if there is none
    * @param lastDetail the cause of the last counted failure, or null if there is no failure or its
    *     cause is unknown
-   * @param expires when the failure count expires, or null if the count is 0 or only {@code handoff
-   *     cleanup} resets it
+   * @param expires when the failure count expires, or null if the count is 0 or does not expire
+   *     with time alone
    * @param detail the node's explanation of the current state, or null if there is none
    */
   public record ServiceView(

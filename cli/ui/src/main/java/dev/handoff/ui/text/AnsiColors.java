@@ -17,7 +17,7 @@ public record AnsiColors(boolean isOn) {
     NEVER
   }
 
-  /** Enables colors if standard output is a terminal and the environment allows them. */
+  /** Enables colors if input and output are both a terminal and the environment allows them. */
   public static AnsiColors ofEnvironment() {
     return of(When.AUTO, System.getenv(), isTerminal());
   }
