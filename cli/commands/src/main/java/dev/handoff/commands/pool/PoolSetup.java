@@ -118,7 +118,8 @@ public record PoolSetup(
 
   /**
    * Returns whether the pool is in the live spec of a cluster that is not being destroyed. If so,
-   * the controller completes the pool's lifecycle hooks.
+   * the controller completes the pool's lifecycle hooks. Pools are compared by their Auto Scaling
+   * group, because the local file may give the same group another name.
    *
    * @throws IOException if the cluster's record cannot be read
    */
@@ -128,7 +129,9 @@ public record PoolSetup(
       return switch (new DynamoDbClusterStore(client, new Tables(needs.installation()))
           .read(cluster)) {
         case Reading.Found found ->
-            found.record().deletion() == null && found.record().spec().pools().contains(pool);
+            found.record().deletion() == null
+                && found.record().spec().pools().stream()
+                    .anyMatch(live -> live.autoScalingGroup().equals(pool.autoScalingGroup()));
         case Reading.Absent _ -> false;
         case Reading.Unreadable unreadable ->
             throw new IOException("cannot read cluster " + cluster + ": " + unreadable.detail());
