@@ -57,9 +57,7 @@ record VendorFolder(Path home, Path project) {
             : CloudName.aws;
     requireSourceModules(cloud);
     List<VendorBeacons.PackageKind> kinds = vendorBeacons().listExistingKinds();
-    if (kinds.isEmpty()
-        && SpecReader.read(project.resolve(ProjectFiles.SPEC)) instanceof SpecResult.Valid valid
-        && !valid.spec().pools().isEmpty()) {
+    if (kinds.isEmpty() && anyClusterHasPool()) {
       kinds = VendorBeacons.kindsFor(Set.of());
     }
     try (Stream<Path> old = Files.walk(vendorDirectory())) {
@@ -69,6 +67,25 @@ record VendorFolder(Path home, Path project) {
     }
     return Stream.concat(copyFiles(cloud).stream(), vendorBeacons().copyPackages(kinds).stream())
         .toList();
+  }
+
+  private boolean anyClusterHasPool() throws IOException {
+    if (hasPool(project)) {
+      return true;
+    }
+    Path addedClusters = project.resolve("clusters");
+    if (!Files.isDirectory(addedClusters)) {
+      return false;
+    }
+    try (Stream<Path> directories = Files.list(addedClusters)) {
+      return directories.anyMatch(VendorFolder::hasPool);
+    }
+  }
+
+  private static boolean hasPool(Path clusterDirectory) {
+    return SpecReader.read(clusterDirectory.resolve(ProjectFiles.SPEC))
+            instanceof SpecResult.Valid valid
+        && !valid.spec().pools().isEmpty();
   }
 
   /**
