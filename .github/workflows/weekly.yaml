@@ -27,7 +27,7 @@ jobs:
     uses: ./.github/workflows/full-level.yaml
     with:
       part: on-demand
-      # A dozen classes of about ten minutes run one after the other, and four may run again.
+      # Over twenty classes of 3 to 45 minutes run one after the other, and four may run again.
       timeout-minutes: 300
 
   bare-machine:
