@@ -193,7 +193,7 @@ controller/selection/MoveLimit:
   - name: allows one move too many in a window
     was: "moves.size() < limits.maxMoves()"
     becomes: "moves.size() <= limits.maxMoves()"
-controller/decision/FirstStart:
+controller/adoption/FirstStart:
   - name: does not wait for a node that cannot be read
     was: "case LivenessVerdict.NeverHeard _, LivenessVerdict.Unreadable _ -> true;"
     becomes: "case LivenessVerdict.Unreadable _ -> false;\n      case LivenessVerdict.NeverHeard _ -> true;"

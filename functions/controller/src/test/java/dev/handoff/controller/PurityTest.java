@@ -91,9 +91,12 @@ class PurityTest {
           .that()
           .resideInAnyPackage(
               "dev.handoff.controller",
+              "..adoption..",
               "..change..",
               "..decision..",
               "..deletion..",
+              "..steps..",
+              "..switchover..",
               "..orders..",
               "..pool..",
               "..selection..",
@@ -121,9 +124,12 @@ class PurityTest {
       noClasses()
           .that()
           .resideInAnyPackage(
+              "..adoption..",
               "..change..",
               "..decision..",
               "..deletion..",
+              "..steps..",
+              "..switchover..",
               "..eligibility..",
               "..handover..",
               "..liveness..",
@@ -135,6 +141,16 @@ class PurityTest {
           .resideInAnyPackage(
               "..alert..", "..explain..", "..history..", "..serving..", "..warning..")
           .because("a mistake in what people are told must not change what is done");
+
+  @ArchTest
+  static final ArchRule THE_STEPS_ARE_ABOVE_THEIR_PARTS =
+      noClasses()
+          .that()
+          .resideInAnyPackage("..adoption..", "..decision..", "..switchover..")
+          .should()
+          .dependOnClassesThat()
+          .resideInAPackage("..steps..")
+          .because("each part should be readable without the code that combines them");
 
   @ArchTest
   static final ArchRule THE_CONSTRAINTS_HAVE_ONE_OWNER =

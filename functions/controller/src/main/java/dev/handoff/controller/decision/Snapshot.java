@@ -50,7 +50,7 @@ public record Snapshot(
    * Returns whether the pools have been listed and the record has a node for each of their
    * instances. Always returns true for a cluster without pools.
    */
-  boolean knowsAllPoolMembers() {
+  public boolean knowsAllPoolMembers() {
     ClusterSpec spec = record().spec();
     return spec.pools().isEmpty()
         || (poolInstances != null && poolInstances.stream().allMatch(spec::hasMachine));

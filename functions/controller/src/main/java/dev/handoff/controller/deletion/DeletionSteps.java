@@ -2,7 +2,6 @@ package dev.handoff.controller.deletion;
 
 import dev.handoff.controller.decision.Decision;
 import dev.handoff.controller.decision.Decision.DeletionStep;
-import dev.handoff.controller.decision.GroupSteps;
 import dev.handoff.controller.decision.Snapshot;
 import dev.handoff.controller.handover.Handovers;
 import dev.handoff.controller.handover.PlacementDecision;
@@ -13,6 +12,7 @@ import dev.handoff.controller.record.Assignment;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.controller.record.Deletion;
 import dev.handoff.controller.record.Phase;
+import dev.handoff.controller.steps.GroupSteps;
 import dev.handoff.events.Cause;
 import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.DeletionPolicy;

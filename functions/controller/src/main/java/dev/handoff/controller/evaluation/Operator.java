@@ -1,6 +1,6 @@
 package dev.handoff.controller.evaluation;
 
-import dev.handoff.controller.decision.MaintenanceEnd;
+import dev.handoff.controller.adoption.MaintenanceEnd;
 import dev.handoff.controller.liveness.Evidence;
 import dev.handoff.controller.operation.Admission;
 import dev.handoff.controller.operation.OperationResult;

@@ -1,6 +1,5 @@
 package dev.handoff.controller.operation;
 
-import dev.handoff.controller.decision.SwitchoverProbation;
 import dev.handoff.controller.eligibility.Eligibility;
 import dev.handoff.controller.liveness.Evidence;
 import dev.handoff.controller.operation.OperationResult.Granted;
@@ -9,6 +8,7 @@ import dev.handoff.controller.record.Assignment;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.controller.record.PinnedGroups;
 import dev.handoff.controller.selection.PlacementPreview;
+import dev.handoff.controller.switchover.SwitchoverProbation;
 import dev.handoff.events.OperatorCommand;
 import dev.handoff.events.spec.GroupSpec;
 import java.util.List;

@@ -1,11 +1,11 @@
 package dev.handoff.controller.operation;
 
+import dev.handoff.controller.adoption.MaintenanceEnd;
 import dev.handoff.controller.change.DropBeforeAdd;
 import dev.handoff.controller.change.NewDefinitions;
 import dev.handoff.controller.change.RenamedPrograms;
 import dev.handoff.controller.change.SpecChanges;
 import dev.handoff.controller.change.SpecSteps;
-import dev.handoff.controller.decision.MaintenanceEnd;
 import dev.handoff.controller.liveness.Evidence;
 import dev.handoff.controller.operation.OperationResult.Granted;
 import dev.handoff.controller.operation.OperationResult.Refused;

@@ -1,6 +1,7 @@
-package dev.handoff.controller.decision;
+package dev.handoff.controller.adoption;
 
 import dev.handoff.controller.change.PendingInspections;
+import dev.handoff.controller.decision.Snapshot;
 import dev.handoff.controller.eligibility.Eligibility;
 import dev.handoff.controller.handover.PlacementDecision;
 import dev.handoff.controller.handover.Step;
@@ -32,7 +33,7 @@ import java.util.Set;
  * the cluster's first heartbeat, because nodes are often set up much later. Beyond that, the group
  * waits until each reachable node has inspected the services that Handoff would start.
  */
-final class FirstStart {
+public final class FirstStart {
 
   private static final Set<ResourceReport.State> NOT_STARTED_YET =
       Set.of(ResourceReport.State.STOPPED, ResourceReport.State.STARTING);
@@ -43,7 +44,7 @@ final class FirstStart {
    * Returns the step that delays or adopts a group that has never had an owner, or empty if the
    * ordinary handover logic applies.
    */
-  static Optional<Step> findNextStep(
+  public static Optional<Step> findNextStep(
       Snapshot snapshot,
       ClusterRecord record,
       GroupSpec group,

@@ -1,4 +1,4 @@
-package dev.handoff.controller.decision;
+package dev.handoff.controller.adoption;
 
 import dev.handoff.controller.eligibility.Eligibility;
 import dev.handoff.controller.handover.Step;
@@ -21,13 +21,14 @@ import java.util.Optional;
  * mistyped, or the node may be broken. The group has not served before, so trying each node once
  * causes no downtime. If the monitor fails on all nodes, the group stays on the last one.
  */
-record UnprovenStart(ClusterRecord record, GroupSpec group, ClusterLiveness liveness, Instant now) {
+public record UnprovenStart(
+    ClusterRecord record, GroupSpec group, ClusterLiveness liveness, Instant now) {
 
   /**
    * Returns the step that abandons the start on the current owner so that another node is tried, or
    * empty if the group stays on the owner.
    */
-  Optional<Step> findGiveUpStep() {
+  public Optional<Step> findGiveUpStep() {
     Assignment assignment = record.group(group.name());
     return liveness
         .heartbeatOf(assignment.owner())

@@ -1,9 +1,11 @@
-package dev.handoff.controller.decision;
+package dev.handoff.controller.steps;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
 import dev.handoff.controller.TestRecords;
+import dev.handoff.controller.decision.Decision;
+import dev.handoff.controller.decision.Snapshot;
 import dev.handoff.controller.handover.PlacementDecision;
 import dev.handoff.controller.liveness.ClusterLiveness;
 import dev.handoff.controller.liveness.Evidence;

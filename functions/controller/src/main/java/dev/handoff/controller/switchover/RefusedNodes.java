@@ -1,4 +1,4 @@
-package dev.handoff.controller.decision;
+package dev.handoff.controller.switchover;
 
 import dev.handoff.controller.handover.Step;
 import dev.handoff.controller.record.ClusterRecord;
@@ -25,7 +25,7 @@ import java.util.TreeMap;
  *     again immediately
  * @param record the record with the updated constraints
  */
-record RefusedNodes(Step step, ClusterRecord record) {
+public record RefusedNodes(Step step, ClusterRecord record) {
   /**
    * How long one node is tried before the next if the cloud refuses all nodes. This is just under a
    * minute, so that each scheduled evaluation tries another node.
@@ -37,7 +37,8 @@ record RefusedNodes(Step step, ClusterRecord record) {
    * cleared according to that step. If all nodes are refused, placement chooses the node with the
    * oldest refusal.
    */
-  static RefusedNodes updateAfterStep(Step step, String group, ClusterRecord record, Instant now) {
+  public static RefusedNodes updateAfterStep(
+      Step step, String group, ClusterRecord record, Instant now) {
     String node = step.next().destination();
     if (node == null) {
       return new RefusedNodes(step, record);

@@ -1,4 +1,4 @@
-package dev.handoff.controller.decision;
+package dev.handoff.controller.adoption;
 
 import dev.handoff.controller.eligibility.Eligibility;
 import dev.handoff.controller.handover.PlacementDecision;
@@ -37,7 +37,7 @@ import java.util.stream.Stream;
  *
  * @param places where each address points, by address name
  */
-record ManualMove(
+record MoveDuringMaintenance(
     ClusterRecord record, GroupSpec group, ClusterLiveness liveness, Map<String, Place> places) {
 
   /**
@@ -122,7 +122,7 @@ record ManualMove(
       }
     }
     return RuntimeConstraints.remove(
-        adopted.withReadiness(to, name, ManualMove::readinessAfterAdoption),
+        adopted.withReadiness(to, name, MoveDuringMaintenance::readinessAfterAdoption),
         constraint -> constraint.group().equals(name) && isObsoleteAfterMove(constraint, to));
   }
 

@@ -1,5 +1,6 @@
-package dev.handoff.controller.decision;
+package dev.handoff.controller.switchover;
 
+import dev.handoff.controller.decision.Snapshot;
 import dev.handoff.controller.liveness.ClusterLiveness;
 import dev.handoff.controller.liveness.LivenessVerdict;
 import dev.handoff.controller.port.Addresses.Moved;
@@ -128,7 +129,7 @@ public final class FailedSwitchovers {
    * Returns the record without a group's pin if the event shows that the group is leaving, or has
    * left, the node that it was pinned to.
    */
-  static ClusterRecord unpinIfGroupMoved(ClusterEvent event, ClusterRecord record) {
+  public static ClusterRecord unpinIfGroupMoved(ClusterEvent event, ClusterRecord record) {
     return switch (event) {
       case ClusterEvent.HandoverBegun begun ->
           removePinsOnOtherNodes(record, begun.group(), begun.to());

@@ -1,4 +1,4 @@
-package dev.handoff.controller.decision;
+package dev.handoff.controller.adoption;
 
 import dev.handoff.controller.liveness.ClusterLiveness;
 import dev.handoff.controller.port.Addresses.Place;
@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * its primary and its replica are running. Handoff would then stop one of these copies, perhaps the
  * primary.
  */
-final class RunningCopies {
+public final class RunningCopies {
 
   private RunningCopies() {}
 
@@ -98,7 +98,7 @@ final class RunningCopies {
    * Returns the running copies for which the group is still awaiting the operator's consent.
    * Returns null if the group was not waiting, or if consent or a new spec has ended the wait.
    */
-  static @Nullable Copies copiesAwaitingConsent(ClusterRecord record, GroupSpec group) {
+  public static @Nullable Copies copiesAwaitingConsent(ClusterRecord record, GroupSpec group) {
     Copies pendingCopies = record.group(group.name()).copies();
     List<Service> controlled =
         group.managed() ? group.controlledServices() : group.exclusiveServices();
@@ -142,7 +142,7 @@ final class RunningCopies {
    * failover. The consent is saved now, because only the stored orders show the earlier ownership,
    * and this evaluation replaces them.
    */
-  static ClusterRecord grantConsentIfPreviouslyOwned(
+  public static ClusterRecord grantConsentIfPreviouslyOwned(
       ClusterRecord record, Map<String, NodeReading> readings) {
     List<Orders> previousOrders =
         readings.values().stream()

@@ -1,4 +1,4 @@
-package dev.handoff.controller.decision;
+package dev.handoff.controller.adoption;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;

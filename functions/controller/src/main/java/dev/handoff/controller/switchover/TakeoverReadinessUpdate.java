@@ -1,4 +1,4 @@
-package dev.handoff.controller.decision;
+package dev.handoff.controller.switchover;
 
 import dev.handoff.controller.eligibility.Eligibility;
 import dev.handoff.controller.eligibility.SwitchoverGate;
@@ -75,7 +75,7 @@ public final class TakeoverReadinessUpdate {
    *
    * @param before the group's assignment before the step that caused the event
    */
-  static ClusterRecord applyHandoverEvent(
+  public static ClusterRecord applyHandoverEvent(
       ClusterEvent event, GroupSpec group, Assignment before, ClusterRecord record, Instant now) {
     String name = group.name();
     return switch (event) {

@@ -1,4 +1,4 @@
-package dev.handoff.controller.decision;
+package dev.handoff.controller.steps;
 
 import dev.handoff.controller.liveness.ClusterLiveness;
 import dev.handoff.controller.liveness.LivenessVerdict;

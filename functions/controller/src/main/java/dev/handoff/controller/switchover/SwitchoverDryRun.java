@@ -1,5 +1,6 @@
-package dev.handoff.controller.decision;
+package dev.handoff.controller.switchover;
 
+import dev.handoff.controller.decision.Snapshot;
 import dev.handoff.controller.eligibility.Eligibility;
 import dev.handoff.controller.handover.Holders.ReportedState;
 import dev.handoff.controller.handover.PlacementDecision;
@@ -34,7 +35,7 @@ import org.jspecify.annotations.Nullable;
  * @param waitingSteps the step of each group whose switchover may not start in this round, by group
  *     name
  */
-record SwitchoverDryRun(
+public record SwitchoverDryRun(
     ClusterRecord record, Map<String, PlacementDecision> choices, Map<String, Step> waitingSteps) {
 
   private static final Duration RECHECK_DELAY = Duration.ofSeconds(1);
@@ -43,7 +44,7 @@ record SwitchoverDryRun(
    * Determines which of the placement results are switchovers, and which of these switchovers must
    * wait.
    */
-  static SwitchoverDryRun evaluateSwitchovers(
+  public static SwitchoverDryRun evaluateSwitchovers(
       Snapshot snapshot,
       ClusterRecord initialRecord,
       ClusterLiveness liveness,

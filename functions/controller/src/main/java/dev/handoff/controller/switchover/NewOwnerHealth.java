@@ -1,4 +1,4 @@
-package dev.handoff.controller.decision;
+package dev.handoff.controller.switchover;
 
 import dev.handoff.controller.eligibility.Eligibility;
 import dev.handoff.controller.liveness.ClusterLiveness;

@@ -1,4 +1,4 @@
-package dev.handoff.controller.decision;
+package dev.handoff.controller.switchover;
 
 import dev.handoff.controller.handover.PlacementDecision;
 import dev.handoff.controller.liveness.ClusterLiveness;
@@ -66,7 +66,7 @@ public record SwitchoverProbation(
    *
    * @param before the group's assignment before the step that caused the event
    */
-  static ClusterRecord startProbationIfSwitchover(
+  public static ClusterRecord startProbationIfSwitchover(
       ClusterEvent event,
       Assignment before,
       Map<String, PlacementDecision> choices,

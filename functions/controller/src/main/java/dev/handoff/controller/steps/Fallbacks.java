@@ -1,5 +1,7 @@
-package dev.handoff.controller.decision;
+package dev.handoff.controller.steps;
 
+import dev.handoff.controller.decision.Decision;
+import dev.handoff.controller.decision.Snapshot;
 import dev.handoff.controller.eligibility.Eligibility;
 import dev.handoff.controller.handover.Handovers;
 import dev.handoff.controller.handover.PlacementDecision;

@@ -1,6 +1,11 @@
-package dev.handoff.controller.decision;
+package dev.handoff.controller.steps;
 
+import dev.handoff.controller.adoption.FirstStart;
+import dev.handoff.controller.adoption.RunningCopies;
+import dev.handoff.controller.adoption.UnprovenStart;
 import dev.handoff.controller.change.PendingInspections;
+import dev.handoff.controller.decision.Decision;
+import dev.handoff.controller.decision.Snapshot;
 import dev.handoff.controller.handover.HandoverContext;
 import dev.handoff.controller.handover.Handovers;
 import dev.handoff.controller.handover.PlacementDecision;
@@ -15,6 +20,11 @@ import dev.handoff.controller.record.PlanVersions;
 import dev.handoff.controller.record.RuntimeConstraint;
 import dev.handoff.controller.record.RuntimeConstraints;
 import dev.handoff.controller.selection.Moves;
+import dev.handoff.controller.switchover.FailedSwitchovers;
+import dev.handoff.controller.switchover.RefusedNodes;
+import dev.handoff.controller.switchover.SwitchoverDryRun;
+import dev.handoff.controller.switchover.SwitchoverProbation;
+import dev.handoff.controller.switchover.TakeoverReadinessUpdate;
 import dev.handoff.events.Beat;
 import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.Order;
