@@ -17,7 +17,8 @@ public record AlertSearch(String words, String heading) {
           new AlertSearch("all-unreachable", "every node is unreachable"),
           new AlertSearch("fence-refused", "could not be powered off"),
           new AlertSearch("controller-silent", "controller-silent"),
-          new AlertSearch("keeps failing", "keeps failing, and no other node can take over"),
+          new AlertSearch(
+              "failed, and no other node", "has failed, and no other node can take over"),
           new AlertSearch(
               "shop: 203.0.113.10 is served, but the cloud would deny a failover",
               "the cloud would deny a failover"));

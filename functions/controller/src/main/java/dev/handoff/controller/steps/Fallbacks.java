@@ -191,7 +191,7 @@ public final class Fallbacks {
                 .meta()
                 .isAtThreshold(record.node(node).failures(service).count()))
         .findFirst()
-        .map(service -> service + " keeps failing, and no other node can take over");
+        .map(service -> service + " has failed, and no other node can take over");
   }
 
   private boolean isAnyNodeLivenessUncertain() {
