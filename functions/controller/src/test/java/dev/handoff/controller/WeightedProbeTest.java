@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.handoff.events.ClusterEvent;
+import dev.handoff.events.OperatorCommand;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.Limits;
 import dev.handoff.events.spec.Probe;
@@ -87,6 +88,20 @@ class WeightedProbeTest {
     warningsWhileOnlyFit(cluster, "none");
 
     assertEquals(List.of(), warningsWhileOnlyFit(cluster, "node-b"));
+  }
+
+  @Test
+  void theWarningNamesTheCommandThatEndsAManualMove() {
+    TestCluster cluster = rankedBy(CHECK);
+    cluster.node("node-b").measures("fit", "1");
+    cluster.operate(OperatorCommand.Move.ordinary("web", "node-b", null));
+    cluster.schedule();
+
+    warningsWhileOnlyFit(cluster, "node-a");
+
+    assertEquals(
+        "its value on node-b is 0; a manual move holds the group there, which 'handoff clear web' ends",
+        cluster.events(ClusterEvent.WarningRaised.class).getLast().warning().detail());
   }
 
   @Test
