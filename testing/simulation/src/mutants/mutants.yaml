@@ -421,7 +421,7 @@ controller/liveness/OutsideCheckUpdate:
     was: "!isCheckInEffectFor(node)"
     becomes: "false"
   - name: outside check - never moves the group
-    was: "record.constraints().stream().anyMatch(isFailedCheckConstraint)"
+    was: "RuntimeConstraints.has(record, Kind.OUTSIDE_CHECK_FAILED, group.name(), owner)"
     becomes: "true"
 beacon/loop/probe/OutsideChecks:
   - name: outside check - reports a failure as a pass

@@ -195,6 +195,21 @@ public sealed interface ClusterEvent {
       implements ClusterEvent {}
 
   /**
+   * The group's owner is failing, so the controller has lifted a node's past failures in order to
+   * try that node again. A {@link HandoverBegun} follows.
+   *
+   * @param attempt the number of this attempt within the group's outage, from 1
+   * @param reason how the owner is failing, as a phrase that names it
+   */
+  record RetryBegun(String group, String node, int attempt, String reason) implements ClusterEvent {
+    /** Describes the attempt in one line. */
+    public String describe() {
+      return "%s is tried again on %s despite an earlier failure (attempt %d), because %s"
+          .formatted(group, node, attempt, reason);
+    }
+  }
+
+  /**
    * The controller has decided to change a group's owner. This event is committed before the first
    * call to the cloud.
    */

@@ -6,12 +6,12 @@ import dev.handoff.controller.alert.Alerts;
 import dev.handoff.controller.record.Assignment;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.controller.record.Phase;
+import dev.handoff.controller.serving.Takeover;
 import dev.handoff.events.Cause;
 import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.JournalEntry;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -45,7 +45,7 @@ class AlertDuringHandoverTest {
                 "node-b", "boot", new Phase.Moving(handover, null, false, moved, null, false));
     var lost = new ClusterEvent.NodeUnreachable("node-a", Duration.ofSeconds(5));
     var entry = JournalEntry.withoutIncident(served.spec().cluster(), 1, now, lost);
-    return Alerts.of(entry, served.withGroups(Map.of("web", moving)), Map.of(), _ -> List.of())
+    return Alerts.of(entry, served.withGroups(Map.of("web", moving)), Map.of(), _ -> Takeover.NONE)
         .orElseThrow()
         .text();
   }

@@ -36,7 +36,12 @@ class AlertScenarioTest {
   /** What people ask for, or do themselves, is in the journal only. */
   private static final Set<String> NO_NEWS =
       Set.of(
-          "spec-applied", "operator-acted", "node-shut-down", "probe-changed", "primary-changed");
+          "spec-applied",
+          "operator-acted",
+          "node-shut-down",
+          "probe-changed",
+          "primary-changed",
+          "retry-begun");
 
   private static final Map<AlertScenario, List<Alert>> PLAYED = new ConcurrentHashMap<>();
 

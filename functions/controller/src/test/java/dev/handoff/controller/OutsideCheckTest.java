@@ -27,6 +27,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** The backup checks the group as a client would. */
 class OutsideCheckTest {
@@ -128,7 +130,7 @@ class OutsideCheckTest {
   private static OutsideReport failure(TestCluster cluster, int reports) {
     return new OutsideReport(
         "web",
-        "node-a",
+        cluster.owner(),
         cluster.group().epoch(),
         OutsideReport.idOf(check(443, OnFail.ALERT)),
         null,
@@ -199,13 +201,61 @@ class OutsideCheckTest {
     assertTrue(isAlerted(cluster));
   }
 
-  @Test
-  void aFailoverDoesNotReturnIfTheCheckNeverPassesOnTheNewOwner() {
-    TestCluster cluster = cluster(OnFail.MOVE);
+  /** Returns a cluster that has failed over to node-b, and whose node-a is back. */
+  private static TestCluster afterFailover(OnFail onFail) {
+    TestCluster cluster = cluster(onFail);
     finds(cluster, true);
     cluster.node("node-a").leave();
     cluster.schedule();
     cluster.node("node-a").reboot();
+    cluster.schedule();
+    return cluster;
+  }
+
+  @ParameterizedTest
+  @EnumSource(OnFail.class)
+  void aFailoverReturnsIfTheCheckNeverPassesOnTheNewOwner(OnFail onFail) {
+    TestCluster cluster = afterFailover(onFail);
+
+    finds(cluster, false);
+    cluster.schedule();
+
+    assertEquals("node-a", cluster.owner());
+  }
+
+  @Test
+  void aNewOwnerKeepsTheGroupUntilANewerHeartbeatConfirmsItsFailure() {
+    TestCluster cluster = afterFailover(OnFail.ALERT);
+    cluster.node("node-a").findsOutside(failure(cluster, 1));
+    cluster.advance(1);
+    cluster.evaluate(Trigger.BEAT);
+    cluster.advance(10);
+
+    cluster.evaluate(Trigger.BEAT);
+    cluster.evaluate(Trigger.BEAT);
+
+    assertTrue(isAlerted(cluster));
+    assertEquals("node-b", cluster.owner());
+  }
+
+  @Test
+  void aNewOwnerThatHasPassedOnceIsOnlyReported() {
+    TestCluster cluster = afterFailover(OnFail.ALERT);
+    finds(cluster, true);
+
+    finds(cluster, false);
+    cluster.after(Duration.ofHours(1));
+
+    assertEquals("node-b", cluster.owner());
+  }
+
+  @Test
+  void aPassInAnEarlierTurnDoesNotCount() {
+    TestCluster cluster = afterFailover(OnFail.ALERT);
+    finds(cluster, true);
+    cluster.node("node-b").leave();
+    cluster.schedule();
+    cluster.node("node-b").reboot();
     cluster.schedule();
 
     finds(cluster, false);
@@ -215,12 +265,11 @@ class OutsideCheckTest {
   }
 
   @Test
-  void theGroupMovesOnlyOnce() {
+  void theReportOfANodeThatLostTheGroupByThisCheckDoesNotBringItBack() {
     TestCluster cluster = cluster(OnFail.MOVE);
     finds(cluster, true);
     finds(cluster, false);
     cluster.schedule();
-    finds(cluster, true);
     long epoch = cluster.group().epoch();
 
     finds(cluster, false);
@@ -228,6 +277,20 @@ class OutsideCheckTest {
 
     assertEquals(epoch, cluster.group().epoch());
     assertTrue(isAlerted(cluster));
+  }
+
+  @Test
+  void aNodeThatFailedTheCheckIsTriedAgainIfItsSuccessorPassesAndFailsLater() {
+    TestCluster cluster = cluster(OnFail.MOVE);
+    finds(cluster, true);
+    finds(cluster, false);
+    cluster.schedule();
+    finds(cluster, true);
+
+    finds(cluster, false);
+    cluster.schedule();
+
+    assertEquals("node-a", cluster.owner());
   }
 
   @Test

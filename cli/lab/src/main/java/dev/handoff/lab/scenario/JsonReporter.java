@@ -80,6 +80,7 @@ public final class JsonReporter implements LabReporter {
       case ClusterEvent.SpecApplied _,
           ClusterEvent.OperatorActed _,
           ClusterEvent.ProbeChanged _,
+          ClusterEvent.RetryBegun _,
           ClusterEvent.PrimaryChanged _,
           ClusterEvent.NodeShutDown _,
           ClusterEvent.HandoverBegun _,

@@ -227,6 +227,7 @@ record DashboardTimeline(Instant from, Instant to, List<Lane> lanes) {
         case ClusterEvent.UnknownEvent event ->
             groupOrClusterLane(event.group()).addEventMarker(entry, text);
         case ClusterEvent.WarningCleared event -> drawWarningCleared(entry, event, text);
+        case ClusterEvent.RetryBegun event -> groupLane(event.group()).addEventMarker(entry, text);
         case ClusterEvent.ConstraintExpiring event ->
             groupLane(event.group()).addEventMarker(entry, text);
         case ClusterEvent.NodeReturned event ->

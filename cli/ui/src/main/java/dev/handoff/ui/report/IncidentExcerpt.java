@@ -101,6 +101,7 @@ record IncidentExcerpt(List<JournalEntry> entries) {
       case ClusterEvent.UnknownEvent details -> details.group();
       case ClusterEvent.WarningCleared details -> details.warning().group();
       case ClusterEvent.ConstraintExpiring details -> details.group();
+      case ClusterEvent.RetryBegun details -> details.group();
       case ClusterEvent.HandoverBegun details -> details.group();
       case ClusterEvent.OwnerChanged details -> details.group();
       case ClusterEvent.GroupStopped details -> details.group();

@@ -62,6 +62,7 @@ public final class HistoryText {
           ClusterEvent.DriftFound _,
           ClusterEvent.FallbackBegun _,
           ClusterEvent.StartFailed _,
+          ClusterEvent.RetryBegun _,
           ClusterEvent.ConstraintExpiring _ ->
           Mark.WARNING;
       case ClusterEvent.GroupStopped details ->

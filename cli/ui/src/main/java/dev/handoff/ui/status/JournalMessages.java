@@ -64,6 +64,7 @@ public final class JournalMessages {
               + ": "
               + event.warning().title();
       case ClusterEvent.ConstraintExpiring event -> describeExpiringConstraint(event);
+      case ClusterEvent.RetryBegun event -> event.describe();
       case ClusterEvent.HandoverBegun event -> describeHandoverStart(event);
       case ClusterEvent.OwnerChanged event ->
           describeOwnerChange(event, Handover.Timing.of(entry, event));

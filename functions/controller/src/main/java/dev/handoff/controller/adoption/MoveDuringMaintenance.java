@@ -135,9 +135,7 @@ record MoveDuringMaintenance(
     TakeoverReadiness next = before.withFailedTakeover(null).withAwaitsCleanup(false);
     return before
         .outsideCheckFinding()
-        .map(f ->
-            new OutsideResult.Finding(
-                f.by(), f.detail(), f.epoch(), f.atSharedAddress(), false, f.disputed()))
+        .map(OutsideResult.Finding::withoutEviction)
         .map(finding ->
             next.withOutside(Objects.requireNonNull(before.outside()).withFinding(finding)))
         .orElse(next);

@@ -44,7 +44,7 @@ final class ClusterSummary {
   private final ClusterRecord record;
   private final Instant now;
   private final Map<String, ServiceStatus> statusByGroup;
-  private final Function<GroupSpec, List<String>> takeoverCandidates;
+  private final Function<GroupSpec, Takeover> takeoverOf;
 
   /**
    * Whether the alert itself reports a hold. If so, the summary does not repeat the reason for the
@@ -55,10 +55,10 @@ final class ClusterSummary {
   private ClusterSummary(
       ClusterRecord record,
       Map<String, ServiceStatus> statusByGroup,
-      Function<GroupSpec, List<String>> takeoverCandidates,
+      Function<GroupSpec, Takeover> takeoverOf,
       JournalEntry entry) {
     this.statusByGroup = statusByGroup;
-    this.takeoverCandidates = takeoverCandidates;
+    this.takeoverOf = takeoverOf;
     this.record = record;
     this.now = entry.at();
     this.isHoldAlert = entry.details() instanceof ClusterEvent.Held;
@@ -71,15 +71,14 @@ final class ClusterSummary {
   static List<String> summarize(
       ClusterRecord record,
       Map<String, ServiceStatus> statusByGroup,
-      Function<GroupSpec, List<String>> takeoverCandidates,
+      Function<GroupSpec, Takeover> takeoverOf,
       JournalEntry entry,
       AlertContent content) {
     if (entry.details() instanceof ClusterEvent.ClusterDestroyed) {
       return List.of();
     }
     List<String> lines =
-        new ClusterSummary(record, statusByGroup, takeoverCandidates, entry)
-            .buildSummaryLines(content);
+        new ClusterSummary(record, statusByGroup, takeoverOf, entry).buildSummaryLines(content);
     if (lines.size() <= MAX_LINES) {
       return lines;
     }
@@ -103,6 +102,9 @@ final class ClusterSummary {
       if (!healthy || group.name().equals(content.group()) || content.group() == null) {
         rows.add(List.of(group.name(), describeGroup(group, assignment, status)));
         describeHold(group, assignment, status).ifPresent(line -> rows.add(List.of("", line)));
+        Optional.ofNullable(assignment.outage())
+            .map(_ -> takeoverOf.apply(group).nextAttempt())
+            .ifPresent(attempt -> rows.add(List.of("", attempt.describe())));
       }
     }
     for (NodeSpec node : record.spec().nodes()) {
@@ -210,7 +212,7 @@ final class ClusterSummary {
   }
 
   private String describeBackups(GroupSpec group) {
-    List<String> nodes = takeoverCandidates.apply(group);
+    List<String> nodes = takeoverOf.apply(group).candidates();
     return nodes.isEmpty() ? Takeover.NO_CANDIDATE : Phrases.joinWithAnd(nodes) + " can take over";
   }
 

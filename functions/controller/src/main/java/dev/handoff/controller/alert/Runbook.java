@@ -9,7 +9,7 @@ final class Runbook {
       # group-down
       1. Acknowledge the page, but do not resolve it manually. Handoff resolves it one to three minutes after a confirmed recovery, and does not send it again if the outage returns before then.
       2. If the email says 'its outside-check fails', suspect the owner's firewall or security group. Leave that node with 'handoff move GROUP', and test the address as a client would. If the old owner cannot reach the new one either, the command exits with 1, and the page stays open until you have repaired the old owner.
-      3. If the email says 'has failed the outside-check itself', test the address as a client would. If it answers, only repair the former owner's firewall. If you shut that node down instead, run 'handoff cleanup GROUP' afterwards.
+      3. If the email says 'has failed the outside-check itself', test the address as a client would. If it does not answer, run 'handoff move GROUP'. If it answers, repair the former owner's firewall or shut that node down, and then run 'handoff cleanup GROUP'.
       4. Run 'handoff explain GROUP' to see what is blocking the group.
       5. On the node named in the output, read 'journalctl -u handoff-beacon' and the service's log with 'journalctl -u UNIT', and fix the cause. If a start is making progress, as in a crash recovery, let it finish. If it hangs, go to another node with 'handoff move GROUP'.
       6. If you need to move the address and the services manually, first run 'handoff maintenance on', and then reassign the address ('handoff manual manual-takeover', under '3. Reassign the addresses'). Stop an exclusive service on the old node, even if it is still starting, before you start it on the new one. When you run 'handoff maintenance off', Handoff adopts the node that has the address and runs the services. It returns the group to its old owner if another node still runs an exclusive service, or cannot report that it does not.
@@ -37,7 +37,7 @@ final class Runbook {
       2. If you had banned nodes, put nodes on standby or turned on maintenance mode, run those commands again.
       # fails-everywhere
       1. If the email says 'The spec was changed shortly before', review the change of the spec. A monitor with the wrong port or path reports a healthy service as failed. If you find a mistake, correct the spec and run 'handoff apply cluster.yaml'.
-      2. If the email says 'still starting after its start-timeout', read the service's log on NODE with 'journalctl -u UNIT'. If the unit is making progress, as in a crash recovery, wait: Handoff lets it finish, but a cleanup or an apply may move the group and begin the start again. If it hangs, stop it with 'sudo systemctl stop UNIT', and Handoff retries.
+      2. If the email says 'still starting after its start-timeout', read the service's log on NODE with 'journalctl -u UNIT'. If the unit is making progress, as in a crash recovery, wait: Handoff lets it finish, but an apply that changes the service may begin the start again. If it hangs, stop it with 'sudo systemctl stop UNIT', and Handoff retries.
       3. If the service runs and only fails its monitor, suspect overload, which a failover cannot fix. Check the load on NODE, and look in the log for a limit on connections, such as 'worker_connections' in nginx or 'MaxRequestWorkers' in Apache. Both write it to their error log in '/var/log'. Then look for a shared dependency of the monitor, such as a database or a host behind a tunnel.
       4. Otherwise log in to NODE, run 'sudo handoff-beacon check', and read the service's log with 'journalctl -u UNIT'.
       5. To stop the restarts while you work, run 'handoff maintenance on', and afterwards 'handoff maintenance off'.
@@ -209,7 +209,8 @@ final class Runbook {
       # probe-fails
       1. Log in to NODE and run 'sudo handoff-beacon check'. It shows what the probe checks.
       2. Repair or start that service. Handoff restarts nothing for a failed probe.
-      3. If the probe passes on another node, you can move the group away:
+      3. If the email says 'a manual move holds the group there', run 'handoff clear GROUP', so that the probe can move the group again.
+      4. If the probe passes on another node, you can move the group away:
           handoff move GROUP
       # check-unavailable
       1. Log in to NODE and run 'sudo handoff-beacon check'. It shows why the check cannot run.

@@ -162,12 +162,7 @@ final class OutboxRelay {
     }
     Serving serving = servingStatus(record);
     Alert alert =
-        Alerts.of(
-                entry,
-                record,
-                serving.statusByGroup(),
-                group -> serving.takeover(group).candidates())
-            .orElseThrow();
+        Alerts.of(entry, record, serving.statusByGroup(), serving::takeover).orElseThrow();
     return switch (ports.notifier().send(topic, alert)) {
       case Delivery.Delivered _ -> true;
       case Delivery.Failed failed -> {

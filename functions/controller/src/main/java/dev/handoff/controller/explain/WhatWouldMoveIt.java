@@ -5,6 +5,7 @@ import dev.handoff.controller.record.Phase;
 import dev.handoff.controller.record.RuntimeConstraint;
 import dev.handoff.controller.selection.Moves;
 import dev.handoff.controller.selection.PlacementPreview;
+import dev.handoff.controller.selection.Retries;
 import dev.handoff.events.Hold;
 import dev.handoff.events.spec.GroupSpec;
 import dev.handoff.events.spec.Score;
@@ -18,6 +19,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -44,7 +46,12 @@ final class WhatWouldMoveIt {
 
   List<String> describeMoveTriggers(Instant now) {
     List<String> lines = new ArrayList<>();
-    if (targetNode == null) {
+    Optional<Retries.Attempt> attempt = preview.retriesOf(group).findNextAttempt();
+    if (attempt.isPresent()) {
+      lines.add(
+          "the next attempt on %2$s, or 'handoff cleanup %1$s %2$s' if that node is healthy"
+              .formatted(group.name(), attempt.get().node()));
+    } else if (targetNode == null) {
       explanation.whole().nodes().stream()
           .flatMap(score -> preview.remedyCommands(group.name(), score.node()).stream())
           .distinct()

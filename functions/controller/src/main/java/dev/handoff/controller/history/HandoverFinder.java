@@ -84,6 +84,7 @@ public final class HandoverFinder {
           ClusterEvent.NodeReturned _,
           ClusterEvent.NodeUnreachable _,
           ClusterEvent.ProbeChanged _,
+          ClusterEvent.RetryBegun _,
           ClusterEvent.PrimaryChanged _,
           ClusterEvent.NodeShutDown _,
           ClusterEvent.ResourceFailed _,

@@ -70,6 +70,10 @@ public final class NodeStatusUpdate {
     ClusterRecord next =
         RuntimeConstraints.removeEndedBy(
             record.withNodes(nodes), Ending.REBOOT, c -> update.rebootedNodes.contains(c.node()));
+    for (String node : update.rebootedNodes) {
+      ClusterRecord before = next;
+      next = before.withEachGroup(group -> before.group(group.name()).withoutFailedNode(node));
+    }
     if (hasNeverSeenAnyNode(record) && !hasNeverSeenAnyNode(next)) {
       // The cluster's first heartbeat has just arrived. Start the timer that limits how long new
       // groups wait for the remaining nodes.

@@ -2,12 +2,14 @@ package dev.handoff.controller.operation;
 
 import dev.handoff.controller.operation.OperationResult.Unchanged;
 import dev.handoff.controller.record.ClusterRecord;
+import dev.handoff.controller.record.Guess;
 import dev.handoff.controller.record.NodeRecord;
 import dev.handoff.controller.record.NodeRecord.Failures;
 import dev.handoff.controller.record.OutsideResult;
 import dev.handoff.controller.record.RuntimeConstraint.Ending;
 import dev.handoff.controller.record.RuntimeConstraints;
 import dev.handoff.controller.record.TakeoverReadiness;
+import dev.handoff.controller.selection.PlacementPreview;
 import dev.handoff.events.OperatorCommand;
 import dev.handoff.events.spec.GroupSpec;
 import dev.handoff.events.spec.Resource;
@@ -57,7 +59,25 @@ final class CleanupFailures {
                 : "nothing was reset" + kept)
         : request.grant(
             next,
-            "reset the failure counts of " + target + (node == null ? "" : " on " + node) + kept);
+            "reset the failure counts of "
+                + target
+                + (node == null ? "" : " on " + node)
+                + kept
+                + describeContinuingStarts(groups, next));
+  }
+
+  /**
+   * Returns the suffix of the command's reply that names the starts that the cleanup does not
+   * abort, or an empty string if there are none.
+   */
+  private String describeContinuingStarts(List<GroupSpec> groups, ClusterRecord next) {
+    PlacementPreview after = request.preview().withRecord(next);
+    return groups.stream()
+        .filter(group -> after.retriesOf(group).mustFinishStart())
+        .map(group ->
+            "; the start of %1$s on %2$s continues, and 'handoff move %1$s' would abort it"
+                .formatted(group.name(), next.group(group.name()).owner()))
+        .collect(Collectors.joining());
   }
 
   private ClusterRecord clearFailures(
@@ -77,11 +97,25 @@ final class CleanupFailures {
     // groups from the target node.
     Set<String> colocatedGroups = before.spec().colocatedWith(Set.of(group.name()));
     return RuntimeConstraints.removeEndedBy(
-        request.resetMoveLimit(before, group.name()).withNodes(nodes),
+        dropGuess(request.resetMoveLimit(before, group.name()).withNodes(nodes), group.name()),
         Ending.CLEANUP,
         constraint ->
             colocatedGroups.contains(constraint.group())
                 && (node == null || constraint.isOn(node)));
+  }
+
+  /**
+   * Returns the record in which the outside check may move a group again after a {@link Guess} was
+   * undone. The owner's failure is then no longer disputed either.
+   */
+  private static ClusterRecord dropGuess(ClusterRecord record, String group) {
+    Guess guess = record.group(group).guess();
+    if (guess == null || !guess.undone()) {
+      return record;
+    }
+    return record
+        .withGroup(group, record.group(group).withGuess(null))
+        .withReadiness(guess.from(), group, TakeoverReadiness::withoutDispute);
   }
 
   private static Map<String, Failures> resetFailCounts(
@@ -111,7 +145,9 @@ final class CleanupFailures {
               .formatted(group.name(), node));
     }
     ClusterRecord current = request.preview().record();
+    Guess guess = current.group(group.name()).guess();
     if (readiness.outsideCheckFinding().isPresent()
+        && (guess == null || !guess.undone())
         && OutsideResult.disputingNode(current, group.name()).filter(node::equals).isPresent()) {
       return Optional.of(
           "the failed outside-check of %s on %s counts until that node reaches the owner"

@@ -181,6 +181,7 @@ public final class Incidents {
           ClusterEvent.OperatorActed _,
           ClusterEvent.ClusterDestroyed _,
           ClusterEvent.ProbeChanged _,
+          ClusterEvent.RetryBegun _,
           ClusterEvent.PrimaryChanged _,
           ClusterEvent.NodeShutDown _ ->
           Optional.empty();

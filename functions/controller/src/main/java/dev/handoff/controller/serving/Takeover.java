@@ -1,5 +1,6 @@
 package dev.handoff.controller.serving;
 
+import dev.handoff.controller.selection.Retries;
 import dev.handoff.events.spec.SortedCopy;
 import java.util.List;
 import java.util.Map;
@@ -15,12 +16,18 @@ import org.jspecify.annotations.Nullable;
  * @param barred the nodes other than the owner that cannot take over
  * @param obstacle why the group cannot fail over, or null if it can. Also null if no failover is
  *     expected, because the spec has only one node, stops a resource or does not manage the group
+ * @param nextAttempt the next attempt on a node that past failures keep out while the owner is
+ *     failing, or null if none is planned
  */
 public record Takeover(
     List<String> candidates,
     Map<String, String> lastResort,
     List<Barred> barred,
-    @Nullable String obstacle) {
+    @Nullable String obstacle,
+    Retries.@Nullable Attempt nextAttempt) {
+
+  /** The result for a group that has no backups, and is not expected to fail over. */
+  public static final Takeover NONE = new Takeover(List.of(), Map.of(), List.of(), null, null);
 
   /** The value of {@link #obstacle} if no other node can take over the group. */
   public static final String NO_CANDIDATE = "no other node can take over";

@@ -13,6 +13,7 @@ import dev.handoff.controller.handover.Sequencing;
 import dev.handoff.controller.handover.Step;
 import dev.handoff.controller.liveness.ClusterLiveness;
 import dev.handoff.controller.liveness.Liveness;
+import dev.handoff.controller.liveness.OutsideCheckUpdate;
 import dev.handoff.controller.port.NodeChannel.NodeReading;
 import dev.handoff.controller.record.Assignment;
 import dev.handoff.controller.record.ClusterRecord;
@@ -106,6 +107,7 @@ public final class GroupSteps {
             TakeoverReadinessUpdate.applyHandoverEvent(
                 event, group, record.group(group.name()), next, snapshot.now());
         next = FailedSwitchovers.unpinIfGroupMoved(event, next);
+        next = OutsideCheckUpdate.updateGuess(event, next);
         next =
             SwitchoverProbation.startProbationIfSwitchover(
                 event, record.group(group.name()), choices, next, snapshot.now());

@@ -40,6 +40,7 @@ class PagedEntryTest {
           "spec-applied",
           "operator-acted",
           "probe-changed",
+          "retry-begun",
           "primary-changed",
           "node-shut-down",
           "warning-raised",

@@ -199,6 +199,8 @@ final class Scene {
             Map.of(),
             null,
             null,
+            null,
+            null,
             null));
   }
 

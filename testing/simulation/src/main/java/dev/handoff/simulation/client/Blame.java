@@ -9,6 +9,7 @@ import dev.handoff.events.spec.SelfFencing;
 import dev.handoff.events.spec.Service;
 import dev.handoff.simulation.fault.FaultKind;
 import dev.handoff.simulation.invariant.Fact;
+import dev.handoff.simulation.invariant.GatewayRules;
 import dev.handoff.simulation.invariant.Intent;
 import dev.handoff.simulation.invariant.NodeGroundTruth;
 import dev.handoff.simulation.invariant.OutageCause;
@@ -153,6 +154,9 @@ final class Blame {
     }
     if (server.health().dropsClients()) {
       return OutageCause.CLIENTS_DROPPED;
+    }
+    if (server.health().hasLostGateway() && GatewayRules.dependsOnGateway(spec, group)) {
+      return OutageCause.GATEWAY_LOST;
     }
     if (spec.followedBy(group.name()).isPresent() && !server.health().takesWrites()) {
       return OutageCause.SERVICE_FAILED;

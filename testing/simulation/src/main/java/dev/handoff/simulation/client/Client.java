@@ -11,6 +11,7 @@ import dev.handoff.events.spec.Service;
 import dev.handoff.simulation.fault.FaultKind;
 import dev.handoff.simulation.invariant.Bounds;
 import dev.handoff.simulation.invariant.Fact;
+import dev.handoff.simulation.invariant.GatewayRules;
 import dev.handoff.simulation.invariant.GroundTruth;
 import dev.handoff.simulation.invariant.Intent;
 import dev.handoff.simulation.invariant.LostTime;
@@ -28,7 +29,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * The client of one address. It is served while the address points to a NAT gateway, or to a
  * machine on which all services of its group answer, and which is the primary if the group follows
- * one. It knows nothing of owners and phases.
+ * one. If a rule of the group needs a ping, the client comes through the pinged gateway. It knows
+ * nothing of owners and phases.
  *
  * <p>It counts from its first answer on. It goes on through a change of the spec, and then also
  * takes an answer from the services that the new spec puts behind its address.
@@ -49,6 +51,7 @@ public final class Client {
   private final GroundTruth truth;
   private final Duration period;
   private final boolean writes;
+  private final boolean needsGateway;
   private final Blame blame;
 
   /** Where the address points; null: that has to be looked up. */
@@ -86,6 +89,7 @@ public final class Client {
     this.truth = cloud.history().truth(spec.cluster());
     this.period = spec.beat().interval().dividedBy(REQUESTS_PER_BEAT);
     this.writes = spec.followedBy(group.name()).isPresent();
+    this.needsGateway = GatewayRules.dependsOnGateway(spec, group);
     this.blame = new Blame(spec, group, cloud.queue());
   }
 
@@ -180,7 +184,18 @@ public final class Client {
     MachineHealth health = machine.health();
     return (health.serves(services) || health.serves(newestServices))
         && !health.dropsClients()
+        && !isCutOffFrom(machine)
         && mayAnswer(machine);
+  }
+
+  private boolean isCutOffFrom(Machine machine) {
+    return needsGateway && machine.health().hasLostGateway();
+  }
+
+  /** Returns whether the machine fails the client in a way that no monitor or probe reacts to. */
+  private boolean hidesAFailure(Machine machine) {
+    return machine.health().hidesAFailure(services)
+        || (isCutOffFrom(machine) && machine.health().isBlindToGateway());
   }
 
   /** The clients of a group that follows a primary write, so a replica is of no use to them. */
@@ -236,6 +251,7 @@ public final class Client {
     List<Machine> working =
         machines.values().stream()
             .filter(node -> node.health().couldServe(services) && mayAnswer(node))
+            .filter(node -> !isCutOffFrom(node))
             .toList();
     List<String> spares =
         working.stream()
@@ -264,7 +280,7 @@ public final class Client {
                 group.name(),
                 address.name(),
                 target == null ? null : target.name(),
-                target != null && target.health().hidesAFailure(services),
+                target != null && hidesAFailure(target),
                 target != null && target.health().serves(services) && mayAnswer(target),
                 outage.sinceNanos(),
                 spares));

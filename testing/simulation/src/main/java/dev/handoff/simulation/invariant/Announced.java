@@ -225,6 +225,13 @@ final class Announced {
           add(target, node, threshold > 0 && count >= threshold, spec, view, truth);
       case ClusterEvent.StartFailed failed ->
           add(failed.group(), failed.node(), true, spec, view, truth);
+      // With 'when-all-fail: stop', a failed probation keeps the group off a node like a failed
+      // start.
+      case ClusterEvent.HandoverBegun(String group, _, _, _, Cause.TakeoverFailed failed)
+          when !spec.keepsTrying()
+              && failures(failed.node()).noneMatch(known -> known.target().equals(group)) ->
+          add(group, failed.node(), false, spec, view, truth);
+      case ClusterEvent.RetryBegun retry when spec.keepsTrying() -> liftFailures(retry, spec);
       case ClusterEvent.OperatorActed(OperatorCommand.Cleanup(String target, String node), _) -> {
         String group = spec.groupOf(target).map(GroupSpec::name).orElse(target);
         failures.removeIf(failure ->
@@ -233,6 +240,18 @@ final class Announced {
       }
       default -> {}
     }
+  }
+
+  /**
+   * After an attempt, the failures of its colocated groups remain, but do not rule the node out.
+   */
+  private void liftFailures(ClusterEvent.RetryBegun retry, ClusterSpec spec) {
+    Set<String> tied = spec.colocatedWith(Set.of(retry.group()));
+    failures.replaceAll(failure ->
+        failure.node().equals(retry.node())
+                && tied.stream().anyMatch(group -> covers(group, failure.target(), spec))
+            ? new Failure(failure.target(), failure.node(), failure.boot(), false, failure.expiry())
+            : failure);
   }
 
   private void add(

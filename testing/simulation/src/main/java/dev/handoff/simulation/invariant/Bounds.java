@@ -73,6 +73,15 @@ public final class Bounds {
    * order makes this one wait for. One step may wait for the schedule, and so may a fence.
    */
   static Duration failover(ClusterSpec spec, GroupSpec group) {
+    return failover(spec, group, spec.nodes().size());
+  }
+
+  /** Returns the part of {@link #failover} that one attempt on a healthy node may take. */
+  static Duration retry(ClusterSpec spec, GroupSpec group) {
+    return failover(spec, group, 1);
+  }
+
+  private static Duration failover(ClusterSpec spec, GroupSpec group, int nodes) {
     Duration reports = spec.beat().interval().multipliedBy(2).plus(GRACE).multipliedBy(2);
     Duration attempt =
         spec.groups().stream()
@@ -80,7 +89,7 @@ public final class Bounds {
             .map(any -> any.stopTime().plus(any.startTime()).plus(reports))
             .reduce(Duration.ZERO, Duration::plus);
     return notice(spec, group)
-        .plus(attempt.multipliedBy(spec.nodes().size()))
+        .plus(attempt.multipliedBy(nodes))
         .plus(SCHEDULE.multipliedBy(spec.fence() == Fencing.NONE ? 1 : 2));
   }
 

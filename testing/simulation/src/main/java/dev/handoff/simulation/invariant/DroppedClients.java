@@ -20,6 +20,9 @@ import org.jspecify.annotations.Nullable;
  * by the beats that evaluations have read, and by the journal.
  */
 final class DroppedClients {
+  /** One move away from an owner that has not passed, and one that undoes it. */
+  private static final int MAX_GUESSES = 2;
+
   /** By group, the owners for which an evaluation has read that the check passes. */
   private final Map<String, Set<String>> passed = new HashMap<>();
 
@@ -28,12 +31,42 @@ final class DroppedClients {
 
   private final Set<String> warned = new HashSet<>();
 
-  void observe(Fact fact, GroundTruth truth) {
+  private final Map<String, Turn> turns = new HashMap<>();
+
+  /**
+   * What is known about the time since a group's owner got it. A check may pass without any
+   * evaluation reading that, so an owner can be neither {@code proven} nor surely unproven.
+   */
+  private static final class Turn {
+    /** The owner for which an evaluation has read a pass in this turn; null: none. */
+    @Nullable String proven;
+
+    /** The nodes on which the check has really passed since another node last got the group. */
+    final Set<String> maybeProven = new HashSet<>();
+
+    /** The unproven owner that gave the group to the present one; null: it came in another way. */
+    @Nullable String givenBackBy;
+
+    /**
+     * The previous owner if it failed the check, and a guess or an operator moved the group away. A
+     * return for any reason undoes that move. Null: the group came in another way.
+     */
+    @Nullable String leftOnGuess;
+
+    /** How often the check has moved the group off an unproven owner since a pass or a cleanup. */
+    int guesses;
+
+    /** When an owner's own check of each backup last failed. */
+    final Map<String, Long> notReachedNanos = new HashMap<>();
+  }
+
+  void observe(Fact fact, GroundTruth truth, long nowNanos) {
     Ledger ledger = truth.ledger();
     if (fact instanceof Fact.Committed commit && ledger != null) {
       if (commit.creates()) {
         passed.clear();
       }
+      commit.events().forEach(event -> noteTurn(event, ledger));
       for (GroupSpec group : ledger.spec().groups()) {
         noteBlame(group.name(), commit, truth);
         notePass(group, commit.view(), ledger, truth);
@@ -42,7 +75,42 @@ final class DroppedClients {
       passed.values().forEach(nodes -> nodes.removeIf(node -> ledger.spec().node(node).isEmpty()));
     } else if (fact instanceof Fact.Stored) {
       passed.clear();
+    } else if (fact instanceof Fact.CheckedFromOutside check
+        && check.passed()
+        && check.node() != null) {
+      turnOf(check.group()).maybeProven.add(check.node());
+    } else if (fact instanceof Fact.BackupNotReached(_, String group, String node)) {
+      turnOf(group).notReachedNanos.put(node, nowNanos);
     }
+  }
+
+  private void noteTurn(ClusterEvent event, Ledger ledger) {
+    switch (event) {
+      case ClusterEvent.HandoverBegun(String group, String from, String to, _, Cause cause)
+          when !Objects.equals(from, to) -> {
+        Turn turn = turnOf(group);
+        boolean isGuess = cause instanceof Cause.OutsideCheckFailed && turn.proven == null;
+        boolean undoesGuess = to != null && turn.proven == null && to.equals(turn.leftOnGuess);
+        turn.guesses = undoesGuess ? MAX_GUESSES : turn.guesses + (isGuess ? 1 : 0);
+        boolean leavesBlamedNode =
+            from != null
+                && cause.isSwitchover()
+                && blamed.getOrDefault(group, Map.of()).containsKey(from);
+        turn.leftOnGuess = isGuess || leavesBlamedNode ? from : null;
+        turn.givenBackBy = isGuess && !turn.maybeProven.contains(from) ? from : null;
+        turn.proven = null;
+      }
+      case ClusterEvent.OwnerChanged served ->
+          turnOf(served.group()).maybeProven.retainAll(Set.of(served.to()));
+      case ClusterEvent.OperatorActed(OperatorCommand.Cleanup(String target, String node), _)
+          when node == null ->
+          turnOf(ledger.intent().groupOf(target)).guesses = 0;
+      default -> {}
+    }
+  }
+
+  private Turn turnOf(String group) {
+    return turns.computeIfAbsent(group, _ -> new Turn());
   }
 
   private void noteBlame(String group, Fact.Committed commit, GroundTruth truth) {
@@ -92,6 +160,8 @@ final class DroppedClients {
         .anyMatch(report -> report.passes() && report.epoch() == epoch)) {
       passed.computeIfAbsent(group.name(), _ -> new HashSet<>()).add(owner);
       Objects.requireNonNull(blamed.get(group.name())).remove(owner);
+      turnOf(group.name()).proven = owner;
+      turnOf(group.name()).guesses = 0;
     }
   }
 
@@ -102,15 +172,33 @@ final class DroppedClients {
   }
 
   /**
-   * Whether the spec asks for a move, the check has passed on this node, and no move is used up.
+   * Returns whether the check has to move the group from this node to a spare one. An owner that
+   * has passed in its turn loses the group with {@code on-fail: move}, and any other owner gives it
+   * back.
    */
-  boolean mustLeave(GroupSpec group, @Nullable String node, GroundTruth truth) {
+  boolean mustLeave(
+      GroupSpec group, @Nullable String node, String spare, GroundTruth truth, long nowNanos) {
     OutsideCheck check = group.outside();
-    return check != null
-        && check.onFail() == OutsideCheck.OnFail.MOVE
-        && passed.getOrDefault(group.name(), new HashSet<>()).contains(node)
-        && blamed.getOrDefault(group.name(), Map.of()).entrySet().stream()
-            .filter(other -> !other.getKey().equals(node))
-            .noneMatch(other -> truth.node(other.getKey()).lastBoot().equals(other.getValue()));
+    if (check == null || node == null) {
+      return false;
+    }
+    Turn turn = turnOf(group.name());
+    boolean asksForMove = check.onFail() == OutsideCheck.OnFail.MOVE;
+    if (node.equals(turn.proven)) {
+      return asksForMove;
+    }
+    Long notReachedNanos = turn.notReachedNanos.get(spare);
+    boolean blamesEachOther =
+        notReachedNanos != null && nowNanos - notReachedNanos < Bounds.SCHEDULE.toNanos();
+    return (asksForMove || !turn.maybeProven.contains(node))
+        && !blamesEachOther
+        && !truth.hasNotice(spare)
+        && turn.guesses < MAX_GUESSES
+        && (spare.equals(turn.givenBackBy) || !isBlamed(group.name(), spare, truth));
+  }
+
+  /** Returns whether a node has failed the check as the owner, and has not rebooted since. */
+  private boolean isBlamed(String group, String node, GroundTruth truth) {
+    return truth.node(node).lastBoot().equals(blamed.getOrDefault(group, Map.of()).get(node));
   }
 }

@@ -192,7 +192,8 @@ public sealed interface Fact {
    *
    * @param node the machine that the address points to; null: none
    * @param hidden whether a service has failed there in a way that no monitor reacts to
-   * @param dropped whether the services answer there, but its firewall drops the client
+   * @param dropped whether the services answer there, but a firewall or a lost gateway keeps the
+   *     client from them
    * @param sinceNanos when the outage began
    * @param spares the nodes on which the group would work, that are in contact with the store, and
    *     from which no operator keeps it

@@ -72,6 +72,11 @@ public final class Intent {
     return has(effect -> effect.is(Kind.STANDBY, "", node));
   }
 
+  /** Returns whether a manual move may hold a group on a node. A move away holds it anywhere. */
+  boolean mayHold(String group, String node) {
+    return has(effect -> effect.is(Kind.MOVE, group, node) || effect.is(Kind.MOVE, group, ""));
+  }
+
   /** Whether an operator or the spec may keep a group off a node by name. */
   public boolean mayBar(String group, String node) {
     return isOnStandby(node) || has(effect -> effect.bans(group, node)) || forbids(group, node);

@@ -50,6 +50,10 @@ final class NoMoveWithoutReason implements Invariant {
       case Fact.Committed commit when truth.intent() != null -> {
         Intent intent = truth.intent();
         for (ClusterEvent event : commit.events()) {
+          if (event instanceof ClusterEvent.RetryBegun retry
+              && hasFailingOwner(retry.group(), truth, violations.nowNanos())) {
+            reasonsNanos.add(violations.nowNanos());
+          }
           check(event, commit.view(), intent.spec(), truth, violations);
           noteExpiries(event, intent, truth, violations.nowNanos());
         }
@@ -57,6 +61,22 @@ final class NoMoveWithoutReason implements Invariant {
       case Fact.PowerOffRequested call -> checkPowerOff(call, truth, violations);
       default -> {}
     }
+  }
+
+  /** Returns whether something was lately wrong with the owner that an attempt is to replace. */
+  private boolean hasFailingOwner(String group, GroundTruth truth, long nowNanos) {
+    Ledger before = truth.formerLedger();
+    String owner = before == null ? null : before.announced().group(group).owner();
+    if (before == null || owner == null) {
+      return false;
+    }
+    NodeGroundTruth node = truth.node(owner);
+    long sinceNanos = nowNanos - RECENT_NANOS;
+    return node.anyFault().heldSince(sinceNanos)
+        || outside.hasFailedSince(group, owner, sinceNanos)
+        || before.spec().group(group).stream()
+            .flatMap(its -> its.services().stream())
+            .anyMatch(service -> node.hasFailCount(service, sinceNanos));
   }
 
   /**

@@ -8,6 +8,7 @@ public enum OutageCause {
   SHUTDOWN("the owner was shut down"),
   SERVICE_FAILED("a service died, hung or answered wrongly"),
   CLIENTS_DROPPED("the owner's firewall dropped clients"),
+  GATEWAY_LOST("the owner lost its gateway"),
   ADDRESS_STRAYED("something else moved the address"),
   SPEC_CHANGED("an operator changed the spec, or restored or recreated the cluster"),
   GROUP_BARRED("an operator or the spec left no node for the group"),

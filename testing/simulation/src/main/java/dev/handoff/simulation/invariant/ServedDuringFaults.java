@@ -1,6 +1,8 @@
 package dev.handoff.simulation.invariant;
 
+import dev.handoff.events.Alert;
 import dev.handoff.events.OperatorCommand;
+import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.GroupSpec;
 import dev.handoff.events.spec.Service;
 import java.time.Duration;
@@ -44,6 +46,8 @@ final class ServedDuringFaults implements Invariant {
   private final Map<String, Wait> waits = new HashMap<>();
   private final OpenAlerts alerts = new OpenAlerts();
   private final DroppedClients dropped = new DroppedClients();
+  private final RetryPauses retries =
+      new RetryPauses(group -> alerts.about(group).anyMatch(OpenAlerts::isCritical));
   private final CloudTrouble trouble = new CloudTrouble();
   private final PermittedWaits permitted =
       new PermittedWaits(group -> waits.values().stream().anyMatch(w -> w.group.equals(group)));
@@ -67,7 +71,8 @@ final class ServedDuringFaults implements Invariant {
   public void observe(Fact fact, GroundTruth truth, Violations violations) {
     long nowNanos = violations.nowNanos();
     trouble.observe(fact, nowNanos);
-    dropped.observe(fact, truth);
+    dropped.observe(fact, truth, nowNanos);
+    retries.observe(fact, truth, nowNanos);
     switch (fact) {
       case Fact.Received received -> alerts.receive(received.alert());
       case Fact.FunctionBegan _ -> evaluatedNanos = nowNanos;
@@ -97,7 +102,9 @@ final class ServedDuringFaults implements Invariant {
     GroupSpec group = intent.spec().group(request.group()).orElseThrow();
     long nowNanos = violations.nowNanos();
     Wait wait = waits.computeIfAbsent(request.address(), _ -> new Wait(group.name()));
-    boolean hidden = request.hidden() || (request.dropped() && !dropped.canBeSeen(request, truth));
+    boolean cutOff = GatewayRules.isCutOff(group, request.node(), truth);
+    boolean firewalled = request.dropped() && !cutOff;
+    boolean hidden = request.hidden() || (firewalled && !dropped.canBeSeen(request, truth));
     if (hidden || isWanted(intent, group) || awaitsAlarm(truth, nowNanos)) {
       wait.unseenNanos = nowNanos;
     }
@@ -106,7 +113,10 @@ final class ServedDuringFaults implements Invariant {
       count(wait, Excuse.UNPROVEN_CHECK, violations);
     }
     wait.unseenNanos = Math.max(wait.unseenNanos, truth.strayed(request.address()));
-    boolean known = alerts.about(group.name()).anyMatch(OpenAlerts::isCritical);
+    boolean known =
+        alerts
+            .about(group.name())
+            .anyMatch(alert -> OpenAlerts.isCritical(alert) || (cutOff && isAboutProbe(alert)));
     if (known) {
       wait.knownNanos = nowNanos;
     }
@@ -125,19 +135,27 @@ final class ServedDuringFaults implements Invariant {
             .plus(trouble.wasSlowSince(request.sinceNanos()) ? Bounds.SLOW_CLOUD : Duration.ZERO);
     long dueNanos = nowNanos - bound.toNanos();
     long ableNanos = Math.max(seenNanos, Math.max(trouble.blockedUntilNanos(), reappliedNanos));
-    boolean stays = request.dropped() && !dropped.mustLeave(group, request.node(), truth);
     wait.spareSinceNanos.keySet().retainAll(request.spares());
     for (String spare : request.spares()) {
       long spareNanos = wait.spareSinceNanos.computeIfAbsent(spare, _ -> nowNanos);
       boolean late = Math.max(ableNanos, spareNanos) < dueNanos;
+      boolean stays =
+          firewalled && !dropped.mustLeave(group, request.node(), spare, truth, nowNanos);
       Excuse excuse = stays ? Excuse.ONLY_ALERTS : permitted.excuse(group, spare, truth, nowNanos);
+      if (excuse == null && cutOff && GatewayRules.isHeldByScore(request, spare, truth)) {
+        excuse = Excuse.HELD_BY_SCORE;
+      }
       if (excuse == null
           && nowNanos - Math.max(ableNanos, spareNanos) < BacksOff.PAUSE.toNanos()
           && awaitsRestart(request, group, spare, truth, nowNanos)) {
         excuse = Excuse.RESTART_BACKOFF;
       }
+      if (excuse == null && retries.awaitsAttempt(group, spare, spareNanos, truth, nowNanos)) {
+        excuse = Excuse.RETRY_PAUSE;
+      }
       if (excuse != null) {
-        wait.excusedNanos.put(spare, nowNanos);
+        wait.excusedNanos.merge(
+            spare, nowNanos - computeHeadStart(excuse, intent.spec(), group), Math::max);
         if (late) {
           count(wait, excuse, violations);
         }
@@ -147,6 +165,16 @@ final class ServedDuringFaults implements Invariant {
                 .formatted(group.name(), spare, bound));
       }
     }
+  }
+
+  /**
+   * Returns the nanoseconds of the bound that are used up when an excuse ends. After a pause only
+   * one node is tried, so the time for the other nodes is not granted again.
+   */
+  private static long computeHeadStart(Excuse excuse, ClusterSpec spec, GroupSpec group) {
+    return excuse == Excuse.RETRY_PAUSE
+        ? Bounds.failover(spec, group).minus(Bounds.retry(spec, group)).toNanos()
+        : 0;
   }
 
   /**
@@ -170,6 +198,11 @@ final class ServedDuringFaults implements Invariant {
       }
     }
     return false;
+  }
+
+  /** Handoff cannot know whether clients need what a probe measures, so it only warns of that. */
+  private static boolean isAboutProbe(Alert alert) {
+    return alert.json().contains("\"probe-fails\"");
   }
 
   private static void count(Wait wait, Excuse excuse, Violations violations) {

@@ -26,6 +26,16 @@ public final class MachineHealth {
     return machine.network().has(FaultKind.DROPS_CLIENTS);
   }
 
+  /** Returns whether the machine cannot reach its gateway. Its peers and the store still answer. */
+  public boolean hasLostGateway() {
+    return machine.truth().hasLostGateway();
+  }
+
+  /** Returns whether the machine's probes cannot run, and so say nothing about its gateway. */
+  public boolean isBlindToGateway() {
+    return machine.host().probesBlind + machine.host().processesRefused > 0;
+  }
+
   /** Returns whether the machine's database is the primary, and works. */
   public boolean takesWrites() {
     return machine.database().takesWrites();
@@ -86,7 +96,7 @@ public final class MachineHealth {
    */
   public boolean canManage(List<Service> services) {
     SimulatedHost host = machine.host();
-    boolean probes = machine.hasProbes() && host.gatewaysLost + host.probesBlind > 0;
+    boolean probes = machine.hasProbes() && (hasLostGateway() || host.probesBlind > 0);
     return isInContact()
         && !probes
         && host.processesRefused == 0

@@ -85,7 +85,7 @@ public final class NodeFaultInjector {
       case PEERS_LATE -> machine.uplink().peersLate++;
       case SLOW_NETWORK -> machine.uplink().slow++;
       case SLOW_CALLS -> machine.uplink().slowCallsNanos.add(spec.beat().timeout().toNanos());
-      case GATEWAY_LOST -> machine.host().gatewaysLost++;
+      case GATEWAY_LOST -> machine.truth().countGatewayFault(1);
       case PROBE_BLIND -> machine.host().probesBlind++;
       case SERVICE_CRASH, SERVICE_HANGS -> {
         if (Election.isNeededBy(spec)) {
@@ -131,7 +131,7 @@ public final class NodeFaultInjector {
       case PEERS_LATE -> machine.uplink().peersLate--;
       case SLOW_NETWORK -> machine.uplink().slow--;
       case SLOW_CALLS -> machine.uplink().slowCallsNanos.removeLast();
-      case GATEWAY_LOST -> machine.host().gatewaysLost--;
+      case GATEWAY_LOST -> machine.truth().countGatewayFault(-1);
       case PROBE_BLIND -> machine.host().probesBlind--;
       case PLAN_REFUSED -> machine.link().transport().newerPlans--;
       case NODE_REBOOT, GARBLED_BEAT, EXTREME_BEAT, FALSE_REPORT -> {}

@@ -117,7 +117,8 @@ final class PassingNodeTest extends ScriptedCluster {
     serveAfterACrash(SPEC.replace("runs: everywhere", "backup-check: [/bin/true]"));
     pass(Duration.ofMinutes(3));
 
-    fault("b", FaultKind.SHARED_DEPENDENCY);
+    begin("b", FaultKind.SHARED_DEPENDENCY);
+    pass(Duration.ofSeconds(45)); // Later, a gets another attempt.
 
     assertEquals("b", owner());
   }
@@ -134,12 +135,14 @@ final class PassingNodeTest extends ScriptedCluster {
 
   @ParameterizedTest
   @ValueSource(ints = {3, 20, 45})
-  void aProxyThatFailsUnderLoadIsTriedOnlyOnceMore(int seconds) {
+  void aProxyThatFailsUnderLoadMovesOnlyTwiceWithoutAPause(int seconds) {
     serve(SPEC + MANY_MOVES);
 
     overload(Duration.ofSeconds(seconds), Duration.ofMinutes(10));
 
-    assertTrue(moves() <= 2, moves() + " moves");
+    int attempts = events(ClusterEvent.RetryBegun.class).size();
+    assertTrue(
+        moves() - attempts <= 2 && attempts <= 1, moves() + " moves, " + attempts + " attempts");
   }
 
   @Test

@@ -12,6 +12,7 @@ import dev.handoff.controller.explain.Explain;
 import dev.handoff.controller.liveness.Evidence;
 import dev.handoff.controller.record.NodeRecord;
 import dev.handoff.controller.record.Phase;
+import dev.handoff.controller.serving.Takeover;
 import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.Hold;
 import dev.handoff.events.JournalEntry;
@@ -219,7 +220,7 @@ class PeerLinkTest extends ScriptedCluster {
             .orElseThrow();
     assertEquals(
         "c: a has left failsafe mode",
-        Alerts.of(end, record(), Map.of(), _ -> List.of()).orElseThrow().subject());
+        Alerts.of(end, record(), Map.of(), _ -> Takeover.NONE).orElseThrow().subject());
   }
 
   @Test

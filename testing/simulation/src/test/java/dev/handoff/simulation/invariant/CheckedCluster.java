@@ -15,16 +15,19 @@ import dev.handoff.events.OnFailAction;
 import dev.handoff.events.OperatorCommand;
 import dev.handoff.events.Order;
 import dev.handoff.events.Orders;
+import dev.handoff.events.OutsideReport;
 import dev.handoff.events.ResourceReport;
 import dev.handoff.events.Role;
 import dev.handoff.events.link.LinkReport;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.Monitor.OnFail;
+import dev.handoff.events.spec.OutsideCheck;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
@@ -109,6 +112,29 @@ final class CheckedCluster {
     commits(
         new ClusterEvent.OwnerChanged(
             "web", null, node, 2, new Cause.FirstStart(), List.of(), none, none, none));
+  }
+
+  /** The journal says that the group web has moved. */
+  void moves(String from, String to, Cause cause) {
+    Duration none = Duration.ZERO;
+    commits(new ClusterEvent.HandoverBegun("web", from, to, 3, cause));
+    commits(new ClusterEvent.OwnerChanged("web", from, to, 3, cause, List.of(), none, none, none));
+  }
+
+  /** An evaluation reads a node's report that the outside check of web passes on the owner. */
+  void readsPass(String owner, String reporter) {
+    OutsideCheck check = Objects.requireNonNull(truth.spec().groups().getFirst().outside());
+    var pass = new OutsideReport("web", owner, 0, OutsideReport.idOf(check), null, null);
+    Beat beat =
+        Beat.builder("shop", reporter, "boot")
+            .sequence(1)
+            .uptime(Duration.ofMinutes(1))
+            .planVersion("plan")
+            .outside(List.of(pass))
+            .build();
+    readings = Map.of(reporter, new NodeReading.Heard(beat, null));
+    commits();
+    readings = Map.of(owner, heard(owner), reporter, heard(reporter));
   }
 
   /** An evaluation that began now commits these entries. */

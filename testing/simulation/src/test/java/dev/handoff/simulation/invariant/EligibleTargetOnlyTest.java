@@ -111,6 +111,22 @@ class EligibleTargetOnlyTest {
     assertEquals(List.of(CALL + ", but web has failed there"), cluster.broken());
   }
 
+  @ParameterizedTest
+  @CsvSource({"retry, 0", "stop, 1"})
+  void anAttemptLiftsAFailedStartOnlyIfTheSpecKeepsTrying(String whenAllFail, int violations) {
+    var tried =
+        new CheckedCluster(
+            new EligibleTargetOnly(), "defaults: {when-all-fail: " + whenAllFail + "}");
+    tried.truth.node("node-a").impaired(false, 0);
+    tried.commits(new ClusterEvent.StartFailed("web", "node-b", 2, "too late"));
+    tried.pass(Duration.ofMinutes(5));
+    tried.commits(new ClusterEvent.RetryBegun("web", "node-b", 1, "uplink fails"));
+
+    tried.asksFor("node-b");
+
+    assertEquals(violations, tried.broken().size());
+  }
+
   @Test
   void aNodeThatTheSpecForbidsIsReported() {
     String forbidden =

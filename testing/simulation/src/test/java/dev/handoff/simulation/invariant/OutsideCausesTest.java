@@ -53,7 +53,86 @@ class OutsideCausesTest {
   }
 
   @Test
-  void aGroupMovesOnlyOnce() {
+  void anAttemptLetsTheGroupReturnFromAnOwnerThatHasPassed() {
+    leavesNodeA();
+    checks("node-b", true);
+    checks("node-b", false);
+    cluster.commits(new ClusterEvent.RetryBegun("web", "node-a", 1, "the outside-check fails"));
+
+    leaves("node-b", "node-a");
+
+    assertEquals(List.of(), cluster.broken());
+  }
+
+  @Test
+  void aNodeThatFailedTheCheckCannotTakeTheGroupFromAnUnprovenOwner() {
+    leavesNodeA();
+    checks("node-b", false);
+
+    leaves("node-b", "node-a");
+
+    assertBroken("only the node that failed the check");
+  }
+
+  @Test
+  void aGroupMayLeaveAnUnprovenOwnerAndUndoThat() {
+    undoesAGuess();
+
+    assertEquals(List.of(), cluster.broken());
+  }
+
+  @Test
+  void theCheckMovesAGroupNoMoreAfterAGuessWasUndone() {
+    undoesAGuess();
+
+    leaves("node-b", "node-a");
+
+    assertBroken("has been undone already");
+  }
+
+  @Test
+  void anAttemptOnAFailingOwnerIsAReasonHoweverLongItsPauseWas() {
+    cluster.settles("node-a");
+    checks("node-a", true);
+    cluster.pass(Duration.ofMinutes(30));
+    checks("node-a", false);
+    cluster.commits(new ClusterEvent.RetryBegun("web", "node-b", 5, "the outside-check fails"));
+
+    leaves("node-a", "node-b");
+
+    assertEquals(List.of(), cluster.broken());
+  }
+
+  @Test
+  void anAttemptOnAHealthyOwnerIsNoReason() {
+    cluster.settles("node-a");
+    cluster.pass(Duration.ofMinutes(30));
+    cluster.commits(new ClusterEvent.RetryBegun("web", "node-b", 1, "httpd has failed"));
+
+    cluster.moves("node-a", "node-b", new Cause.BetterNode("node-b", null, null));
+
+    assertBroken("nothing had happened");
+  }
+
+  /** node-a passes the check, fails it later, and loses the group to node-b. */
+  private void leavesNodeA() {
+    checks("node-a", true);
+    checks("node-a", false);
+    cluster.moves("node-a", "node-b", new Cause.OutsideCheckFailed("node-a"));
+  }
+
+  /** The group is moved to node-b, and the check then fails on each node in turn. */
+  private void undoesAGuess() {
+    checks("node-a", true);
+    cluster.moves("node-a", "node-b", new Cause.BetterNode("node-b", null, null));
+    checks("node-b", false);
+    cluster.moves("node-b", "node-a", new Cause.OutsideCheckFailed("node-b"));
+    checks("node-a", false);
+    cluster.moves("node-a", "node-b", new Cause.OutsideCheckFailed("node-a"));
+  }
+
+  @Test
+  void aGroupDoesNotReturnWithoutAnAttempt() {
     cluster.truth.node("node-a").booted("boot");
     for (String node : List.of("node-a", "node-b")) {
       checks(node, true);

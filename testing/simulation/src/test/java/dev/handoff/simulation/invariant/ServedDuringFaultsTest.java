@@ -6,8 +6,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.handoff.controller.evaluation.Trigger;
 import dev.handoff.events.Alert;
+import dev.handoff.events.Cause;
 import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.OperatorCommand;
+import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.simulation.fault.Fault;
 import dev.handoff.simulation.fault.FaultKind;
 import java.time.Duration;
@@ -51,6 +53,21 @@ class ServedDuringFaultsTest {
     waits(600, "node-b");
 
     assertTrue(cluster.broken().getFirst().contains("node-b could have served"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"stop, true", "retry, false"})
+  void aFailedProbationKeepsAGroupDownOnlyIfTheSpecSaysStop(String whenAllFail, boolean isExcused) {
+    cluster =
+        new CheckedCluster(
+            new ServedDuringFaults(),
+            "defaults: {failure-timeout: 0s, when-all-fail: %s}".formatted(whenAllFail));
+    failsOverToNodeA();
+    receive("critical");
+
+    waits(900, "node-b");
+
+    assertEquals(isExcused, cluster.broken().isEmpty());
   }
 
   @Test
@@ -158,6 +175,180 @@ class ServedDuringFaultsTest {
     assertEquals(excused, cluster.broken().isEmpty(), cluster.broken()::toString);
   }
 
+  @ParameterizedTest
+  @CsvSource({"-INFINITY, false", "-5000, false", "-1, true"})
+  void aLostGatewayIsExcusedOnlyIfStickinessOutweighsTheRule(String score, boolean excused) {
+    losesGateway(score);
+
+    isDropped(600, "node-a", "node-b");
+
+    assertEquals(excused, cluster.broken().isEmpty(), cluster.broken()::toString);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"-INFINITY, false", "-5000, true"})
+  void aManualMoveOutweighsOnlyAFiniteRule(String score, boolean excused) {
+    losesGateway(score);
+    cluster.grants(OperatorCommand.Move.ordinary("web", "node-a", null));
+
+    isDropped(600, "node-a", "node-b");
+
+    assertEquals(excused, cluster.broken().isEmpty(), cluster.broken()::toString);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0, 180", "1, 360", "2, 720", "3, 1440", "4, 1800", "5, 1800"})
+  void aPastFailureExcusesAPauseThatDoublesWithEachAttempt(int attempts, int pause) {
+    failsOverToNodeA();
+    for (int attempt = 1; attempt <= attempts; attempt++) {
+      waits(1);
+      cluster.commits(new ClusterEvent.RetryBegun("web", "node-b", attempt, "httpd has failed"));
+    }
+
+    assertAttemptIsDueAfter(pause);
+  }
+
+  @Test
+  void aPastFailureExcusesFiftySecondsIfThePauseIsOver() {
+    useShortTimeouts();
+    failsOverToNodeA();
+    cluster.pass(Duration.ofMinutes(5));
+
+    assertAttemptIsDueAfter(50);
+  }
+
+  @Test
+  void thePauseResetsWhenTheOutageHasEnded() {
+    useShortTimeouts();
+    failsOverToNodeA();
+    waits(1);
+    cluster.commits(new ClusterEvent.RetryBegun("web", "node-b", 1, "httpd has failed"));
+    cluster.see(new Fact.OutageEnded("shop", "eip", Duration.ofSeconds(1)));
+    cluster.pass(Duration.ofMinutes(4));
+
+    assertAttemptIsDueAfter(50);
+  }
+
+  @Test
+  void aPastFailureExcusesNothingAfterACleanup() {
+    failsOverToNodeA();
+    cluster.grants(new OperatorCommand.Cleanup("web", null));
+
+    assertUsualBoundApplies();
+  }
+
+  @Test
+  void aPastFailureExcusesNothingIfTheOwnerIsGone() {
+    failsOverToNodeA();
+    cluster.commits(new ClusterEvent.NodeShutDown("node-a"));
+
+    assertUsualBoundApplies();
+  }
+
+  @Test
+  void attemptsThatKeepMissingASpareNodeAreNoExcuse() {
+    failsOverToNodeA();
+    receive("critical");
+    for (int attempt = 1; attempt <= 2; attempt++) {
+      waits(1, "node-b");
+      cluster.nowNanos++;
+      cluster.commits(new ClusterEvent.RetryBegun("web", "node-c", attempt, "httpd has failed"));
+    }
+
+    waits(300, "node-b");
+
+    assertFalse(cluster.broken().isEmpty());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"true, true", "false, false"})
+  void aStartIsAwaitedOnlyIfTheSpareNodeFailedInThisOutage(boolean inThisOutage, boolean excused) {
+    if (inThisOutage) {
+      waits(1);
+    }
+    failsOverToNodeA();
+    cluster.pass(Duration.ofSeconds(1));
+    cluster.truth.node("node-a").runs("httpd", true);
+    receive("critical");
+
+    waits(900, "node-b");
+
+    assertEquals(excused, cluster.broken().isEmpty(), cluster.broken()::toString);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"alert, true", "move, false"})
+  void anOwnerThatHasPassedMayDropClientsOnlyIfTheCheckDoesNotMove(String onFail, boolean excused) {
+    passesOutsideCheckOnNodeA(onFail);
+
+    isDropped(600, "node-a", "node-b");
+
+    assertEquals(excused, cluster.broken().isEmpty(), cluster.broken()::toString);
+  }
+
+  @Test
+  void anEarlierMoveByTheCheckIsNoExcuseOnceTheNewOwnerHasPassed() {
+    passesOutsideCheckOnNodeA("move");
+    cluster.moves("node-a", "node-b", new Cause.OutsideCheckFailed("node-a"));
+    passesOutsideCheck("node-b", "node-a");
+
+    isDropped(600, "node-b", "node-a");
+
+    assertFalse(cluster.broken().isEmpty());
+  }
+
+  @Test
+  void theReportOfANodeThatFailedTheCheckNeedNotMoveAnUnprovenOwner() {
+    passesOutsideCheckOnNodeA("move");
+    cluster.moves("node-a", "node-b", new Cause.OutsideCheckFailed("node-a"));
+
+    isDropped(600, "node-b", "node-a");
+
+    assertEquals(List.of(), cluster.broken());
+  }
+
+  @Test
+  void anOwnerThatHasNotPassedMustGiveTheGroupBack() {
+    passesOutsideCheckOnNodeA("alert");
+    cluster.moves("node-a", "node-b", new Cause.NodeRebooted("node-a"));
+
+    isDropped(600, "node-b", "node-a");
+
+    assertFalse(cluster.broken().isEmpty());
+  }
+
+  @Test
+  void anOwnerThatCannotReachItsReporterMayKeepTheGroup() {
+    passesOutsideCheckOnNodeA("alert");
+    cluster.moves("node-a", "node-b", new Cause.NodeRebooted("node-a"));
+
+    for (int round = 0; round < 60; round++) {
+      cluster.see(new Fact.BackupNotReached("shop", "web", "node-a"));
+      isDropped(10, "node-b", "node-a");
+    }
+
+    assertEquals(List.of(), cluster.broken());
+  }
+
+  @Test
+  void aWrongGuessMustBeUndone() {
+    givesGroupBackToNodeA();
+
+    isDropped(600, "node-a", "node-b");
+
+    assertFalse(cluster.broken().isEmpty());
+  }
+
+  @Test
+  void theGroupMayStayAfterAGuessWasUndone() {
+    givesGroupBackToNodeA();
+    cluster.moves("node-a", "node-b", new Cause.OutsideCheckFailed("node-a"));
+
+    isDropped(600, "node-b", "node-a");
+
+    assertEquals(List.of(), cluster.broken());
+  }
+
   @Test
   void aRestoreExcusesUntilTheSpecIsApplied() {
     receive("critical");
@@ -194,6 +385,88 @@ class ServedDuringFaultsTest {
     assertFalse(cluster.broken().isEmpty());
   }
 
+  /** node-a serves under a rule with this score, and loses its gateway. A person knows. */
+  private void losesGateway(String score) {
+    cluster =
+        CheckedCluster.serving(
+            new ServedDuringFaults(),
+            """
+            probes: {uplink: {type: ping, hosts: [10.0.0.1]}}
+            constraints: [{type: location, group: web, rule: "uplink < 1", score: %s}]
+            """
+                .formatted(score));
+    cluster.truth.node("node-a").countGatewayFault(1);
+    receive("critical");
+  }
+
+  /**
+   * With the usual timeouts, the bound is longer than the owner's time to recover and an attempt.
+   */
+  private void useShortTimeouts() {
+    cluster =
+        new CheckedCluster(
+            new ServedDuringFaults(),
+            yaml -> yaml.replace("start-timeout: 20s", "start-timeout: 5s, stop-timeout: 5s"));
+  }
+
+  /** node-b fails its probation, and the group returns to node-a. */
+  private void failsOverToNodeA() {
+    cluster.moves("node-b", "node-a", new Cause.TakeoverFailed("node-b", "it was paused", true));
+  }
+
+  private void assertAttemptIsDueAfter(int seconds) {
+    ClusterSpec spec = cluster.truth.spec();
+    Duration attempt = Bounds.retry(spec, spec.groups().getFirst());
+    assertEquals((double) attempt.plusSeconds(seconds).toSeconds(), measureAcceptedSeconds(), 2);
+  }
+
+  private void assertUsualBoundApplies() {
+    ClusterSpec spec = cluster.truth.spec();
+    Duration usual = Bounds.failover(spec, spec.groups().getFirst());
+    assertEquals((double) usual.toSeconds(), measureAcceptedSeconds(), 2);
+  }
+
+  /** Returns for how long the checker lets the client wait although node-b could serve it. */
+  private double measureAcceptedSeconds() {
+    int seconds = 0;
+    while (seconds < 3600 && cluster.broken().stream().noneMatch(it -> it.contains("could have"))) {
+      waits(1, "node-b");
+      seconds++;
+    }
+    return seconds;
+  }
+
+  private void passesOutsideCheckOnNodeA(String onFail) {
+    String check = "outside-check: {tcp: 80, on-fail: " + onFail + "}";
+    cluster =
+        new CheckedCluster(
+            new ServedDuringFaults(),
+            yaml -> yaml.replace("migration-threshold: 2", check) + "link: {}");
+    cluster.truth.machines().forEach(node -> cluster.truth.node(node).impaired(false, 0));
+    cluster.settles("node-a");
+    passesOutsideCheck("node-a", "node-b");
+    receive("critical");
+  }
+
+  /** The check passes on the owner, and an evaluation reads that. */
+  private void passesOutsideCheck(String owner, String reporter) {
+    cluster.see(new Fact.CheckedFromOutside("shop", "web", owner, true, true));
+    cluster.readsPass(owner, reporter);
+  }
+
+  /** The group fails over to node-b, which fails the check before it has passed. */
+  private void givesGroupBackToNodeA() {
+    passesOutsideCheckOnNodeA("alert");
+    cluster.moves("node-a", "node-b", new Cause.NodeRebooted("node-a"));
+    cluster.moves("node-b", "node-a", new Cause.OutsideCheckFailed("node-b"));
+  }
+
+  /** The services answer on the owner, but the client does not get through. */
+  private void isDropped(int seconds, String owner, String spare) {
+    repeat(
+        seconds, new Fact.Unanswered("shop", "web", "eip", owner, false, true, 0, List.of(spare)));
+  }
+
   /** The old owner still runs the service, its beats arrive, and a person knows of the outage. */
   private void selfFences(String more) {
     cluster =
@@ -227,11 +500,16 @@ class ServedDuringFaultsTest {
   }
 
   private void waits(int seconds, String... spares) {
+    repeat(
+        seconds,
+        new Fact.Unanswered("shop", "web", "eip", "node-a", false, false, 0, List.of(spares)));
+  }
+
+  private void repeat(int seconds, Fact.Unanswered request) {
     for (int i = 0; i < seconds; i++) {
       cluster.nowNanos += CheckedCluster.SECOND_NANOS;
       cluster.see(new Fact.FunctionBegan("shop", 1, Trigger.SCHEDULE));
-      cluster.see(
-          new Fact.Unanswered("shop", "web", "eip", "node-a", false, false, 0, List.of(spares)));
+      cluster.see(request);
     }
   }
 
