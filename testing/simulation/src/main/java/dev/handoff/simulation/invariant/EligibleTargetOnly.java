@@ -45,6 +45,9 @@ final class EligibleTargetOnly implements Invariant {
   /** When an outside check last failed. A firewall rule is not among a node's faults. */
   private long unreachedNanos = Long.MIN_VALUE;
 
+  /** When a dry run last failed. A mistyped address causes that without any fault. */
+  private long dryRunFailedNanos;
+
   @Override
   public String name() {
     return "eligible-target-only";
@@ -60,6 +63,9 @@ final class EligibleTargetOnly implements Invariant {
     }
     if (fact instanceof Fact.CheckedFromOutside check && !check.passed()) {
       unreachedNanos = violations.nowNanos();
+    }
+    if (fact instanceof Fact.DryRunFailed) {
+      dryRunFailedNanos = violations.nowNanos();
     }
     if (!(fact instanceof Fact.MoveRequested asked)) {
       return;
@@ -165,7 +171,7 @@ final class EligibleTargetOnly implements Invariant {
   /** Trouble that was over before the operator's command cannot have made its move fail. */
   private boolean hasCloudFailed(String node) {
     long sinceNanos = barredNanos.getOrDefault(node, 0L) - UNSETTLED.toNanos();
-    return trouble.untilNanos() > Math.max(0, sinceNanos);
+    return Math.max(trouble.untilNanos(), dryRunFailedNanos) > Math.max(0, sinceNanos);
   }
 
   /** A call that moves an address of a group to a target. */

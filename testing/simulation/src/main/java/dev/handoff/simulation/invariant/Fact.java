@@ -122,6 +122,14 @@ public sealed interface Fact {
     }
   }
 
+  /** A dry run has failed, for example because an address does not exist. */
+  record DryRunFailed(String cluster) implements Fact {
+    @Override
+    public @Nullable String line() {
+      return null;
+    }
+  }
+
   /** A call to point a route to its NAT gateway reached the cloud. */
   record FallbackRequested(String cluster, String group, String address, FunctionView view)
       implements Fact {

@@ -51,6 +51,7 @@ public final class RunStatistics {
           Fact.OutageBegan _,
           Fact.CheckedFromOutside _,
           Fact.BackupNotReached _,
+          Fact.DryRunFailed _,
           Fact.Unanswered _,
           Fact.OutageEnded _,
           Fact.Commanded _,

@@ -83,6 +83,18 @@ class EligibleTargetOnlyTest {
   }
 
   @Test
+  void aBannedNodeKeepsItsAddressesIfTheCloudRefusesTheDryRun() {
+    cluster.settles("node-b");
+    cluster.pass(Duration.ofMinutes(5));
+    cluster.grants(TestRecords.ban("web", "node-b", null));
+    cluster.see(new Fact.DryRunFailed("shop"));
+
+    cluster.asksFor("node-b");
+
+    assertEquals(List.of(), cluster.broken());
+  }
+
+  @Test
   void aBannedNodeIsReported() {
     cluster.grants(TestRecords.ban("web", "node-b", null));
 
