@@ -119,6 +119,35 @@ class FaultTableTest {
       | `status-agrees` | `status` does not say "served" once clients have had no answer for a minute. |
       | `page-agrees` | A page is open during such an outage. Its all-clear follows 50 s of answers, and does come after a confirmed move. |
 
+      ## Pasts and faults
+
+      A fourth table shows that a past failure keeps no healthy node idle while clients are down. In each of its 90 cells, an earlier event has been over for two minutes, node-a serves, and node-b is healthy.
+      Then node-a gets a fault that nobody repairs. The command prints the seconds that clients lose in each cell, and their sum. It takes about two CPU minutes for each cloud.
+
+      ```sh
+      ./handoff chaos table past                        # all cells; add --cloud oci for Oracle Cloud
+      ./handoff chaos table past/proxy/refusal/service  # one, with its timeline
+      ```
+
+      A cell is named `past/SPEC/PAST/FAULT`.
+
+      | part | values |
+      | --- | --- |
+      | spec | `proxy`, which runs on all nodes, or an `exclusive` service. Both have an outside check with `on-fail: move` |
+      | past of node-b | a `fail-count` at its threshold, a `failed-probation`, a `refusal` by the cloud, or an `outside-finding` that took the group away. `none` is the control |
+      | past of the group | a `pin` after a switchover that the cloud did not answer, a `move-limit` that is used up, a `maintenance-move` by hand, or a `manual-move` to node-a that nobody has cleared |
+      | fault | node-a loses `power`, its `service` keeps failing, or its firewall drops clients (`outside`). Or it loses its gateway, for which a rule has the score `-INFINITY` (`probe-ban`) or -5000 (`probe-weight`) |
+
+      The checkers of the invariants watch each cell, and so do these:
+
+      | check | what it demands |
+      | --- | --- |
+      | `past-is-set-up` | Before the fault, node-a serves, and the record shows the past. Otherwise the cell would prove nothing. |
+      | `backup-takes-over` | node-b serves in the end, and clients lose less than three minutes. A cell ends after 20 minutes at the latest. |
+      | `move-is-kept` | In `manual-move/probe-weight`, the group stays instead, because the operator has asked for node-a. The sum leaves out these two cells. |
+
+      `PastTableTest` plays three cells at the default level, and one in seven on each cloud at the full level. The nightly workflow plays all.
+
       ## Faults that need other settings or a real machine
 
       This table is written by hand. Each row names the test that covers it.

@@ -65,6 +65,13 @@ final class ChaosCommandTest {
   }
 
   @Test
+  void theTableOfPastsPrintsTheSecondsThatClientsLost() {
+    String output = run("table", "past/proxy/none/power");
+
+    assertTrue(output.matches("(?s).*past/proxy/none +power +(\\d+)\\Rsum: \\1 s.*"), output);
+  }
+
+  @Test
   void oneStoryOfTheTableIsPrintedWithItsTimeline() {
     String output = run("table", "haproxy/owner-loses-power/then/cleanup");
 

@@ -113,15 +113,19 @@ public final class StoryCluster {
         .forEach(member -> cloud.instances().launch(NAME, member, Long.MIN_VALUE, false));
     machines.values().forEach(Machine::powerOn);
     spec.addresses().forEach(cloud.addresses()::create);
-    spec.addresses()
-        .forEach(address -> cloud.addresses().assign(NAME, address, interfaceOf(owner)));
-    spec.groups().forEach(group -> group.services().forEach(machine(owner)::runsAlready));
+    assignByHand(owner);
     Election.start(queue, spec, machines().reversed());
     List<Client> clients = Client.startAll(cloud, spec, machines);
     apply(spec);
     queue.after(
         random.between(Duration.ZERO, Bounds.SCHEDULE), () -> functions.watch(NAME, machines));
     return clients;
+  }
+
+  /** Assigns all addresses to a node and starts all services there, without Handoff. */
+  void assignByHand(String node) {
+    spec.addresses().forEach(address -> cloud.addresses().assign(NAME, address, interfaceOf(node)));
+    spec.groups().forEach(group -> group.services().forEach(machine(node)::runsAlready));
   }
 
   /** Sends a spec to the controller. */
@@ -169,6 +173,19 @@ public final class StoryCluster {
   /** Lets the service of a node fail once. */
   public void failOnce(FaultKind kind, Machine node) {
     inject(fault(kind, Duration.ZERO), node).run();
+  }
+
+  /** Begins a fault of the cloud that ends by itself. */
+  void disturbCloud(FaultKind kind, Duration lasting) {
+    Fault fault = fault(kind, lasting);
+    history.emit(new Fact.FaultBegan(NAME, fault, kind.phrase()));
+    cloud.faults().begin(fault);
+    queue.after(
+        lasting,
+        () -> {
+          cloud.faults().end(fault);
+          history.emit(new Fact.FaultEnded(NAME, fault, kind.phrase()));
+        });
   }
 
   /** Lets the cloud refuse to move any address to this node. */

@@ -103,9 +103,7 @@ final class StoryRun {
       throw new IllegalStateException("the cluster has not adopted " + owner.name());
     }
     if (story.spec() == EverydaySpec.FENCE_FAILS) {
-      Fault fault = cluster.fault(FaultKind.FENCE_FAILS, Duration.ofDays(1));
-      cloud.history().emit(new Fact.FaultBegan(StoryCluster.NAME, fault, fault.kind().phrase()));
-      cloud.faults().begin(fault);
+      cluster.disturbCloud(FaultKind.FENCE_FAILS, Duration.ofDays(1));
     }
   }
 

@@ -1,6 +1,7 @@
 package dev.handoff.tools.chaos;
 
 import dev.handoff.simulation.chaos.EventTable;
+import dev.handoff.simulation.chaos.PastStory;
 import dev.handoff.simulation.chaos.Played;
 import dev.handoff.simulation.chaos.TableRow;
 import dev.handoff.simulation.fault.Provider;
@@ -10,6 +11,7 @@ import dev.handoff.tools.chaos.switchover.Switchover;
 import dev.handoff.ui.BaseCommand;
 import dev.handoff.ui.ExitCode;
 import dev.handoff.ui.ProgressReporter;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -20,11 +22,11 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Plays the table of two events, and that of switchovers. */
+/** Plays the table of two events, that of switchovers, and that of pasts and faults. */
 @Command(
     name = "table",
     description = {
-      "Simulate pairs of everyday events, and switchovers that fail.",
+      "Simulate pairs of everyday events, switchovers that fail, and faults after a past failure.",
       "A story gives the same result on every machine. If only one is chosen, its timeline is"
           + " printed. The exit code is 1 if a story goes wrong."
     },
@@ -32,6 +34,7 @@ import picocli.CommandLine.Parameters;
       "handoff chaos table",
       "handoff chaos table 'follows/*/at-once' --cloud oci",
       "handoff chaos table switchover/nginx/move",
+      "handoff chaos table past",
       "handoff chaos table haproxy/owner-loses-power/then/owner-reboots"
     })
 final class TableCommand extends BaseCommand {
@@ -40,8 +43,8 @@ final class TableCommand extends BaseCommand {
       arity = "0..1",
       paramLabel = "STORIES",
       description =
-          "SPEC/EVENT/GAP/EVENT or switchover/SPEC/TRIGGER/FAULT/PAST, or its beginning."
-              + " * stands for any text. Default: all.")
+          "SPEC/EVENT/GAP/EVENT, switchover/SPEC/TRIGGER/FAULT/PAST or past/SPEC/PAST/FAULT, or"
+              + " its beginning. * stands for any text. Default: all.")
   private String pattern = "*";
 
   @Option(
@@ -61,6 +64,7 @@ final class TableCommand extends BaseCommand {
     List<TableRow> stories = new ArrayList<>(EventTable.stories(pattern));
     stories.addAll(TableRow.matching(Switchover.all(cloud), pattern));
     stories.addAll(TableRow.matching(SickOwner.all(), pattern));
+    stories.addAll(TableRow.matching(PastStory.all(), pattern));
     if (stories.isEmpty()) {
       throw usageError(
           "no story is named '" + pattern + "'; internals/faults.md explains their names");
@@ -76,6 +80,7 @@ final class TableCommand extends BaseCommand {
           bySpec.computeIfAbsent(played.story().section(), _ -> new ArrayList<>()).add(played);
           progress.report(() -> "at " + played.story().name());
         });
+    printLostSeconds(bySpec.values().stream().flatMap(List::stream).toList());
     out()
         .println(
             "spec                   stories  wrong  longest wait beside a node that may serve");
@@ -92,6 +97,31 @@ final class TableCommand extends BaseCommand {
           .printf(
               "BROKEN %s: %s: %s%n",
               played.story().name(), violation.invariant(), violation.message());
+    }
+  }
+
+  /** Prints the cells of the table of pasts and faults, with a line for each spec and past. */
+  private void printLostSeconds(List<Played> all) {
+    Map<String, String> cellsByLine = new LinkedHashMap<>();
+    Duration sum = Duration.ZERO;
+    for (Played played : all) {
+      if (played.story() instanceof PastStory story) {
+        int slash = story.name().lastIndexOf('/');
+        String cell =
+            String.format(
+                Locale.ROOT,
+                "  %s %4d",
+                story.name().substring(slash + 1),
+                played.waited().toSeconds());
+        cellsByLine.merge(story.name().substring(0, slash), cell, String::concat);
+        sum = story.isHeldByOperator() ? sum : sum.plus(played.waited());
+      }
+    }
+    if (!cellsByLine.isEmpty()) {
+      out().println("seconds that clients lost");
+      cellsByLine.forEach((line, cells) -> out().printf("%-32s%s%n", line, cells));
+      out()
+          .printf(Locale.ROOT, "sum: %,d s, without manual-move/probe-weight%n%n", sum.toSeconds());
     }
   }
 
