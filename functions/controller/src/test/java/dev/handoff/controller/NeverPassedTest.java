@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 /** A spec has brought a check for a service that ran, and on some nodes it has only failed. */
 class NeverPassedTest {
 
-  private static Specs proxies(int port) {
+  static Specs proxies(int port) {
     Service plain = Specs.service("httpd", Service.Runs.EVERYWHERE);
     Duration second = Duration.ofSeconds(1);
     var check = Monitor.Check.Tcp.connectOnly("127.0.0.1", port);
@@ -38,7 +38,7 @@ class NeverPassedTest {
                 List.of()));
   }
 
-  private static void neverPasses(TestNode node) {
+  static void neverPasses(TestNode node) {
     node.reports(ResourceReport.basic("httpd", State.UNKNOWN, 0, "it has never passed"));
     node.neverPassed("httpd", "connection refused at 127.0.0.1:8008");
   }

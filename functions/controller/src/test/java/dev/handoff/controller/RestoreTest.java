@@ -78,6 +78,33 @@ class RestoreTest {
   }
 
   @Test
+  void aMonitorThatWasProvenBeforeTheBackupIsStillEnforced() {
+    restoreWhileMonitorsFail();
+
+    cluster.apply(NeverPassedTest.proxies(80).spec());
+
+    assertEquals(List.of(), cluster.record().unproven().open());
+  }
+
+  @Test
+  void aMonitorThatIsNewerThanTheBackupMustProveItself() {
+    restoreWhileMonitorsFail();
+
+    cluster.apply(NeverPassedTest.proxies(8008).spec());
+
+    assertTrue(cluster.record().unproven().findEntry("httpd").isPresent());
+  }
+
+  private void restoreWhileMonitorsFail() {
+    cluster.apply(NeverPassedTest.proxies(80).spec());
+    cluster.advance(8);
+    restore(found());
+    cluster.schedule();
+    assertTrue(cluster.record().isRestoredFromBackup());
+    cluster.actors.values().forEach(NeverPassedTest::neverPasses);
+  }
+
+  @Test
   void applyingTheSpecAfterALossAdoptsWhatRuns() {
     lose();
 

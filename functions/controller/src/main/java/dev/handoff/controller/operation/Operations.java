@@ -215,7 +215,8 @@ public final class Operations {
 
   /**
    * Replaces a destroyed record, or one that was restored from a backup, with a new record for the
-   * spec. The new record keeps only the unsent alerts and the journal's numbering.
+   * spec. The new record keeps only the unsent alerts, the journal's numbering and, after a
+   * restore, which monitors are proven.
    */
   private OperationResult recreateCluster(ClusterSpec spec) {
     // After a restore from a backup, the operator's spec may be outdated too. Refuse the spec if it
@@ -238,8 +239,15 @@ public final class Operations {
             ? record.withEvent(now, new ClusterEvent.HoldEnded(null, new Hold.RecordBehind()))
             : record;
     previous = Pages.closeAll(previous, "the cluster was created anew", now);
+    ClusterRecord next =
+        create(spec, previous.alerting().nextEntry(), previous.outbox(), now, request.caller());
+    if (record.isRestoredFromBackup()) {
+      next =
+          next.withUnproven(
+              NewDefinitions.unprovenAfterRestore(record, spec, now, request.caller()));
+    }
     return new Granted(
-        create(spec, previous.alerting().nextEntry(), previous.outbox(), now, request.caller()),
+        next,
         "cluster %s created anew; it adopts what runs. Set bans, standby and maintenance again if you need them"
             .formatted(spec.cluster()));
   }
