@@ -223,10 +223,12 @@ final class RetriesTest extends ScriptedCluster {
     start(SPEC);
     failSwitchover();
     operate(new OperatorCommand.Standby("b", true));
+    int failCount = record().node("b").failures("httpd").count();
 
     fault("a", FaultKind.SERVICE_AILS);
 
     assertEquals(List.of(), triedNodes());
+    assertEquals(failCount, record().node("b").failures("httpd").count());
   }
 
   @Test
@@ -292,7 +294,10 @@ final class RetriesTest extends ScriptedCluster {
 
   @Test
   void aSlowStartIsNotAbortedForANodeThatFailedInThisOutage() {
-    start(CHECKED + "defaults: {failure-timeout: 30s}");
+    // A slow start takes five times its timeout, so it outlasts a's failure and the first pause.
+    start(
+        CHECKED.replace("start-timeout: 20s", "start-timeout: 60s")
+            + "defaults: {failure-timeout: 30s}");
     beginSlowRecovery();
 
     pass(Duration.ofMinutes(7));
