@@ -71,8 +71,10 @@ final class Announced {
    * @param target the resource; for a start that has failed, its group
    * @param boot of the node, by the beat that the deciding function had read
    * @param atThreshold whether it rules the node out
+   * @param nanos when the function that recorded it began
    */
-  record Failure(String target, String node, String boot, boolean atThreshold, Expiry expiry) {}
+  record Failure(
+      String target, String node, String boot, boolean atThreshold, long nanos, Expiry expiry) {}
 
   private record Attempt(String group, String node) {}
 
@@ -250,7 +252,13 @@ final class Announced {
     failures.replaceAll(failure ->
         failure.node().equals(retry.node())
                 && tied.stream().anyMatch(group -> covers(group, failure.target(), spec))
-            ? new Failure(failure.target(), failure.node(), failure.boot(), false, failure.expiry())
+            ? new Failure(
+                failure.target(),
+                failure.node(),
+                failure.boot(),
+                false,
+                failure.nanos(),
+                failure.expiry())
             : failure);
   }
 
@@ -270,6 +278,7 @@ final class Announced {
             node,
             view.beat(node).map(Beat::boot).orElse(truth.node(node).lastBoot()),
             atThreshold,
+            view.begunNanos(),
             Expiry.after(timeout, view, truth)));
   }
 

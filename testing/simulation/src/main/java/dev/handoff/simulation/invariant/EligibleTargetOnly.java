@@ -16,6 +16,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Guarantee 2: at every call to the cloud the target is judged by what had been asked and announced
@@ -42,6 +43,9 @@ final class EligibleTargetOnly implements Invariant {
   /** When an operator last sent groups away from each node. */
   private final Map<String, Long> barredNanos = new HashMap<>();
 
+  /** When a spec last changed a service of each group. */
+  private final Map<String, Long> redefinedNanos = new HashMap<>();
+
   /** When an outside check last failed. A firewall rule is not among a node's faults. */
   private long unreachedNanos = Long.MIN_VALUE;
 
@@ -58,6 +62,7 @@ final class EligibleTargetOnly implements Invariant {
     trouble.observe(fact, violations.nowNanos());
     if (fact instanceof Fact.Committed commit) {
       checkWithdrawals(commit, truth, violations);
+      noteChangedServices(truth, violations.nowNanos());
       commit.events().forEach(event -> noteBar(event, violations.nowNanos()));
       commit.events().forEach(event -> noteDeparture(event, violations.nowNanos()));
     }
@@ -76,7 +81,15 @@ final class EligibleTargetOnly implements Invariant {
       return;
     }
     GroupSpec group = ledger.spec().group(asked.group()).orElseThrow();
-    Call call = new Call(asked.node(), group, asked.view(), ledger, truth, violations.nowNanos());
+    Call call =
+        new Call(
+            asked.node(),
+            group,
+            asked.view(),
+            ledger,
+            truth,
+            redefinedNanos.get(group.name()),
+            violations.nowNanos());
     Optional<String> unfit = call.obstacle(asked.address());
     if (unfit.isPresent() && call.isPinned()) {
       violations.excuse(Excuse.BLOCKED_GROUP);
@@ -93,6 +106,21 @@ final class EligibleTargetOnly implements Invariant {
       } else {
         violations.report(asked.line() + ", but that node was known to be unreachable");
       }
+    }
+  }
+
+  private void noteChangedServices(GroundTruth truth, long nowNanos) {
+    Ledger before = truth.formerLedger();
+    Ledger after = truth.ledger();
+    if (before == null || after == null || before.spec().equals(after.spec())) {
+      return;
+    }
+    for (GroupSpec group : after.spec().groups()) {
+      before
+          .spec()
+          .group(group.name())
+          .filter(former -> !former.services().equals(group.services()))
+          .ifPresent(_ -> redefinedNanos.put(group.name(), nowNanos));
     }
   }
 
@@ -174,13 +202,18 @@ final class EligibleTargetOnly implements Invariant {
     return Math.max(trouble.untilNanos(), dryRunFailedNanos) > Math.max(0, sinceNanos);
   }
 
-  /** A call that moves an address of a group to a target. */
+  /**
+   * A call that moves an address of a group to a target.
+   *
+   * @param redefinedNanos when a spec last changed a service of the group, or null if none has
+   */
   private record Call(
       String target,
       GroupSpec group,
       FunctionView view,
       Ledger ledger,
       GroundTruth truth,
+      @Nullable Long redefinedNanos,
       long nowNanos) {
     /** Returns why the target may not have this address; empty: it may. */
     Optional<String> obstacle(String address) {
@@ -204,10 +237,6 @@ final class EligibleTargetOnly implements Invariant {
 
     /** What comes after the address in its group does not keep it away. */
     private Optional<String> failure(String address) {
-      // A new definition forgives failures without an entry, once the nodes have confirmed it.
-      if (truth.specChangedBetween(recentNanos(), nowNanos)) {
-        return Optional.empty();
-      }
       List<String> counting =
           group.resources().stream()
               .takeWhile(resource -> !resource.name().equals(address))
@@ -221,10 +250,21 @@ final class EligibleTargetOnly implements Invariant {
           .failures(target)
           .filter(failure -> failure.atThreshold() && failure.expiry().isAhead(truth, nowNanos))
           .filter(failure -> failure.boot().equals(truth.node(target).lastBoot()))
+          .filter(failure -> !mayBeForgiven(failure))
           .map(Announced.Failure::target)
           .filter(name -> name.equals(group.name()) || counting.contains(name))
           .findFirst()
           .map(name -> name + " has failed there");
+    }
+
+    /**
+     * Returns whether a changed service may have cleared a failure. That happens without a journal
+     * entry, once the nodes have confirmed the new definition.
+     */
+    private boolean mayBeForgiven(Announced.Failure failure) {
+      return truth.specChangedBetween(recentNanos(), nowNanos)
+          || (redefinedNanos != null
+              && failure.nanos() <= redefinedNanos + GroundTruth.CONFIRMATION.toNanos());
     }
 
     /**

@@ -124,6 +124,24 @@ class EligibleTargetOnlyTest {
   }
 
   @ParameterizedTest
+  @CsvSource({"'start-timeout: 20s', 'start-timeout: 30s', 0", "'threshold: 2', 'threshold: 3', 1"})
+  void aSpecClearsAFailedStartOnlyIfItChangesAService(String was, String becomes, int violations) {
+    cluster.commits(new ClusterEvent.StartFailed("web", "node-b", 2, "too late"));
+    var changed =
+        new CheckedCluster(
+            new EligibleTargetOnly(),
+            yaml ->
+                yaml.replace(was, becomes)
+                    + "defaults: {failure-timeout: 0s, when-all-fail: stop}");
+    cluster.grants(OperatorCommand.Apply.ofSpec(changed.truth.spec()));
+    cluster.pass(Duration.ofMinutes(5));
+
+    cluster.asksFor("node-b");
+
+    assertEquals(violations, cluster.broken().size());
+  }
+
+  @ParameterizedTest
   @CsvSource({"retry, 0", "stop, 1"})
   void anAttemptLiftsAFailedStartOnlyIfTheSpecKeepsTrying(String whenAllFail, int violations) {
     var tried =
