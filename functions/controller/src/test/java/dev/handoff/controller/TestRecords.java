@@ -43,8 +43,8 @@ public final class TestRecords {
       List<Instant> moves,
       @Nullable Hold hold) {
     return new Assignment(
-        epoch, owner, boot, phase, late, moves, hold, List.of(), List.of(), Map.of(), null, null,
-        null, null, null);
+        epoch, owner, boot, phase, late, moves, null, hold, List.of(), List.of(), Map.of(), null,
+        null, null, null, null);
   }
 
   /** Returns the record of a cluster that is not being deleted. */

@@ -304,7 +304,7 @@ public final class Fallbacks {
     return Step.Advance.to(
         assignment
             .withFallback(null)
-            .withMoves(moves)
+            .withRecentMoves(moves)
             .withCallsMayLandUntil(callsMayLandUntil.isAfter(now) ? callsMayLandUntil : null)
             .withPhase(Phase.Moving.awaitingCall(handover, null, true)),
         new ClusterEvent.FallbackEnded(group.name(), assignment.owner()));

@@ -193,6 +193,7 @@ final class Scene {
             now.phase(),
             now.callsMayLandUntil(),
             now.moves(),
+            now.lastMove(),
             now.hold(),
             now.inactive(),
             now.awaitingInspection(),

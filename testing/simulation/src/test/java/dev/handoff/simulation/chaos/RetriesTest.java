@@ -158,6 +158,17 @@ final class RetriesTest extends ScriptedCluster {
   }
 
   @Test
+  void aCommandThatResetsTheMoveLimitDoesNotEndThePause() {
+    start(SPEC);
+    strandOnBrokenBackup();
+
+    operate(OperatorCommand.Move.ordinary("web", "b", null));
+    pass(Duration.ofSeconds(30));
+
+    assertEquals(List.of(), triedNodes());
+  }
+
+  @Test
   void aServiceThatCrashesAfterEachStartCountsAsFailing() {
     start(SPEC);
     failSwitchover();
@@ -389,13 +400,14 @@ final class RetriesTest extends ScriptedCluster {
   }
 
   @Test
-  void aNewOwnerHasItsStartTimeoutToAnswerFromOutside() {
+  void aNewOwnerHasItsStartTimeoutToAnswerFromOutsideDespiteACleanup() {
     start(CHECKED.replace("start-timeout: 20s", "start-timeout: 60s"));
     Runnable getReady = begin("b", FaultKind.DROPS_CLIENTS);
     Runnable powerOn = begin("a", FaultKind.NODE_CRASH);
     pass(Duration.ofSeconds(10));
 
     powerOn.run();
+    operate(new OperatorCommand.Cleanup("web", null));
     pass(Duration.ofSeconds(45));
     getReady.run();
     pass(Duration.ofMinutes(2));
