@@ -14,6 +14,10 @@ import org.jspecify.annotations.Nullable;
  * group has been served for a minute without a failure.
  *
  * @param since when the first owner began to fail
+ * @param failingSince when the owner's time to recover by itself began. That is at first {@code
+ *     since}, and later a relapse or the end of maintenance
+ * @param relapses how often a relapse has renewed that time since the last attempt. A relapse is a
+ *     failure of an owner that was serving again
  * @param failedNodes the nodes that have failed with the group during this outage, with the most
  *     recent one last. A node is removed when it reboots
  * @param attempts how often a node has been tried again during this outage
@@ -23,6 +27,8 @@ import org.jspecify.annotations.Nullable;
 @RecordBuilder
 public record Outage(
     Instant since,
+    Instant failingSince,
+    int relapses,
     List<String> failedNodes,
     int attempts,
     @Nullable Instant lastAttempt,
@@ -38,13 +44,19 @@ public record Outage(
   /** The longest pause, which limits how long a repaired node stays idle. */
   private static final Duration MAX_PAUSE = Duration.ofMinutes(30);
 
+  /**
+   * How many relapses give the owner new time to recover. More of them, each within a minute of the
+   * last recovery, are a crash loop that restarts will not end.
+   */
+  private static final int MAX_RELAPSES = 2;
+
   public Outage {
     failedNodes = List.copyOf(failedNodes);
   }
 
   /** Returns an outage that has begun at the given time, and has had no attempt. */
   public static Outage beginningAt(Instant since) {
-    return new Outage(since, List.of(), 0, null, null);
+    return new Outage(since, since, 0, List.of(), 0, null, null);
   }
 
   /**
@@ -61,6 +73,20 @@ public record Outage(
     return servedSince != null && !now.isBefore(servedSince.plus(NodeRecord.Failures.STABLE_AFTER));
   }
 
+  /** Returns a copy in which the group is served. */
+  public Outage withGroupServed(Instant now) {
+    return servedSince == null ? withServedSince(now) : this;
+  }
+
+  /**
+   * Returns a copy in which the group is not served, which is a relapse if it was served before.
+   */
+  public Outage withGroupNotServed(Instant now) {
+    return servedSince != null && relapses < MAX_RELAPSES
+        ? withServedSince(null).withFailingSince(now).withRelapses(relapses + 1)
+        : withServedSince(null);
+  }
+
   /** Returns a copy in which the given node is the one that has failed most recently. */
   public Outage withFailedNode(String node) {
     return withFailedNodes(
@@ -74,7 +100,7 @@ public record Outage(
 
   /** Returns a copy that counts one more attempt, which begins now. */
   public Outage withAttempt(Instant now) {
-    return withAttempts(attempts + 1).withLastAttempt(now);
+    return withAttempts(attempts + 1).withLastAttempt(now).withRelapses(0);
   }
 
   /**
@@ -83,6 +109,7 @@ public record Outage(
    */
   public Outage withTimesCappedAt(Instant now) {
     return withSince(since.isAfter(now) ? now : since)
+        .withFailingSince(failingSince.isAfter(now) ? now : failingSince)
         .withLastAttempt(lastAttempt != null && lastAttempt.isAfter(now) ? now : lastAttempt)
         .withServedSince(servedSince != null && servedSince.isAfter(now) ? now : servedSince);
   }

@@ -28,13 +28,10 @@ final class RetryPauses {
   private static final Duration FIRST_PAUSE = Duration.ofMinutes(3);
   private static final Duration MAX_PAUSE = Duration.ofMinutes(30);
 
-  /** An owner that has served for so long gets its time to recover again. */
-  private static final Duration STABLE_AFTER = Duration.ofMinutes(1);
-
   /**
    * A group that has been served for so long, and has no open page, has surely ended its outage.
    */
-  private static final Duration RECOVERED_AFTER = STABLE_AFTER.plus(Bounds.SCHEDULE);
+  private static final Duration RECOVERED_AFTER = Duration.ofMinutes(1).plus(Bounds.SCHEDULE);
 
   private static final long NEVER = Long.MIN_VALUE / 2;
 
@@ -43,8 +40,8 @@ final class RetryPauses {
     long beganNanos = NEVER;
     long unansweredNanos = NEVER;
 
-    /** When the group last failed after it had been stable. */
-    long relapsedNanos = NEVER;
+    /** When the clients last lost the service, or maintenance ended. */
+    long failingSinceNanos = NEVER;
 
     /** The time of the last automatic move or attempt, also of an earlier outage. */
     long movedNanos = NEVER;
@@ -67,6 +64,7 @@ final class RetryPauses {
   }
 
   private final Map<String, Outage> outages = new HashMap<>();
+  private final Set<String> unservedAddresses = new HashSet<>();
   private final Predicate<String> hasOpenPage;
 
   /**
@@ -81,17 +79,20 @@ final class RetryPauses {
   void observe(Fact fact, GroundTruth truth, long nowNanos) {
     Ledger ledger = truth.ledger();
     if (fact instanceof Fact.Unanswered request) {
-      noteUnanswered(request.group(), nowNanos);
+      noteUnanswered(request, nowNanos);
+    } else if (fact instanceof Fact.OutageEnded ended) {
+      unservedAddresses.remove(ended.address());
     } else if (fact instanceof Fact.Committed commit && ledger != null) {
       commit.events().forEach(event -> noteEvent(event, ledger, nowNanos));
     }
   }
 
-  private void noteUnanswered(String group, long nowNanos) {
+  private void noteUnanswered(Fact.Unanswered request, long nowNanos) {
+    String group = request.group();
     Outage outage = outageOf(group);
     long servedNanos = nowNanos - outage.unansweredNanos;
-    if (servedNanos > STABLE_AFTER.toNanos()) {
-      outage.relapsedNanos = nowNanos;
+    if (unservedAddresses.add(request.address())) {
+      outage.failingSinceNanos = nowNanos;
     }
     if (outage.beganNanos == NEVER
         || (servedNanos > RECOVERED_AFTER.toNanos() && !hasOpenPage.test(group))) {
@@ -122,6 +123,8 @@ final class RetryPauses {
           outageOf(ledger.intent().groupOf(target))
               .givenUp
               .removeIf(any -> node == null || node.equals(any));
+      case ClusterEvent.OperatorActed(OperatorCommand.Maintenance(boolean on, _), _) when !on ->
+          outages.values().forEach(outage -> outage.failingSinceNanos = nowNanos);
       default -> {}
     }
   }
@@ -174,7 +177,7 @@ final class RetryPauses {
         || !hasPastFailure(group, spare, truth, nowNanos)) {
       return false;
     }
-    return nowNanos - outage.relapsedNanos < OWNER_RECOVERY.toNanos()
+    return nowNanos - outage.failingSinceNanos < OWNER_RECOVERY.toNanos()
         || nowNanos - outage.movedNanos < outage.computePause().toNanos()
         || (outage.failedNanos.getOrDefault(spare, NEVER) >= outage.beganNanos
             && isStarting(group, truth.node(owner)));

@@ -158,6 +158,34 @@ final class RetriesTest extends ScriptedCluster {
   }
 
   @Test
+  void anOwnerThatCrashesSoonAfterItsRecoveryMayRestart() {
+    start(SPEC.replace("unit: httpd", "unit: httpd, migration-threshold: 1"));
+    failSwitchover();
+
+    begin("a", FaultKind.SERVICE_CRASH).run();
+    pass(Duration.ofSeconds(55));
+    fault("a", FaultKind.SERVICE_CRASH);
+
+    assertEquals(List.of(), triedNodes());
+  }
+
+  @Test
+  void anOwnerThatWasRepairedDuringMaintenanceGetsItsStart() {
+    start(SPEC);
+    begin("a", FaultKind.SERVICE_AILS);
+    Runnable repair = fault("b", FaultKind.SERVICE_AILS);
+    maintenance(true);
+    pass(Duration.ofMinutes(4));
+    repair.run();
+    fault("b", FaultKind.SERVICE_CRASH);
+
+    maintenance(false);
+
+    assertEquals(List.of("b"), running("httpd"));
+    assertEquals(List.of(), triedNodes());
+  }
+
+  @Test
   void aCommandThatResetsTheMoveLimitDoesNotEndThePause() {
     start(SPEC);
     strandOnBrokenBackup();
