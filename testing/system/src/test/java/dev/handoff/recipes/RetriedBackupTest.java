@@ -36,7 +36,7 @@ final class RetriedBackupTest extends RecipeCase {
     failProbationOf(backup, stored);
 
     Instant crashed = Instant.now();
-    owner.sh("echo nonsense >>/etc/haproxy/haproxy.cfg; " + recipe.crash());
+    owner.sh("echo no-such-keyword >>/etc/haproxy/haproxy.cfg; " + recipe.crash());
     bed.await("the failure of HAProxy", stored::hasFailures);
     String statusDuringOutage = bed.handoff("status").output();
 
@@ -54,14 +54,15 @@ final class RetriedBackupTest extends RecipeCase {
   private void failProbationOf(VirtualMachine backup, StoredCluster stored) throws Exception {
     TestBed bed = trial.bed;
     VirtualMachine owner = bed.peerOf(backup);
+    // The watchdog could otherwise end the pause before the heartbeat timeout has passed.
+    backup.sh("systemctl service-watchdogs no");
     CompletableFuture<Program.Result> move =
         CompletableFuture.supplyAsync(() -> bed.handoff("move web " + backup.name()));
     bed.await("the move", () -> stored.servesOn("web", backup));
 
     backup.sh("systemctl kill --kill-who=main --signal=STOP handoff-beacon");
     bed.await("the rollback", () -> stored.servesOn("web", owner));
-    // Ignore the result, because systemd's watchdog may already be restarting the beacon.
-    backup.run("systemctl kill --kill-who=main --signal=CONT handoff-beacon");
+    backup.sh("systemctl kill --kill-who=main --signal=CONT handoff-beacon");
 
     Program.Result moved = move.join();
     assertEquals(1, moved.code(), moved::output);
