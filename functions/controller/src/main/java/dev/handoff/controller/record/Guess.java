@@ -22,7 +22,7 @@ public record Guess(String from, String to, @OmittedIfFalse boolean undone) {
    *
    * @param target the next owner, or null if the group is being stopped
    */
-  public @Nullable Guess afterMoveTo(@Nullable String target) {
+  public @Nullable Guess withMoveTo(@Nullable String target) {
     if (from.equals(target)) {
       return new Guess(from, to, true);
     }
