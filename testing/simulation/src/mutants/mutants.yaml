@@ -39,8 +39,8 @@ controller/handover/Handovers:
     was: "return context.group().exclusiveServices().isEmpty()"
     becomes: "return true"
   - name: blames an owner that has no start order
-    was: "isOrderStored && !serving"
-    becomes: "!serving"
+    was: "isOverdue = isOrderStored &&"
+    becomes: "isOverdue ="
   - name: extends the deadline of an owner that has its order
     was: "isOrderStored ? phase.deadline() :"
     becomes: ""
@@ -374,7 +374,7 @@ beacon/loop/service/Group:
     was: "return areDependentsDown(memberIndex) && !isNeededByUnmanagedService(memberIndex);"
     becomes: "return !isNeededByUnmanagedService(memberIndex);"
   - name: never gives up
-    was: "(f.isAtThreshold() && !f.retriesBeyondThreshold())"
+    was: "(member.failures().hasUsedUpRestarts() && !isOptional(member))"
     becomes: "false"
 beacon/loop/beat/BeatScheduler:
   - name: a beat without an answer blocks all others

@@ -34,6 +34,11 @@ public record PlacementResult(List<UnitPlacement> units) {
       return members.stream().flatMap(m -> Optional.ofNullable(m.node()).stream()).findFirst();
     }
 
+    /** Returns the names of the members that are to run nowhere, in start order. */
+    public List<String> unplacedMembers() {
+      return members.stream().filter(m -> m.node() == null).map(MemberPlacement::member).toList();
+    }
+
     /** Returns whether every member has a node to run on. */
     public boolean isFullyPlaced() {
       return members.stream().allMatch(member -> member.node() != null);

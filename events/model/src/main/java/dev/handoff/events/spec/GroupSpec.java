@@ -133,8 +133,25 @@ public record GroupSpec(
     ResourceOptions options = options(resource);
     return resource(resource).isPresent()
         && options.managed()
-        && options.critical()
+        && !isOptional(resource)
         && options.targetRole() == TargetRole.STARTED;
+  }
+
+  /**
+   * Returns whether the group can serve clients without this resource. That is the case if the
+   * resource and all later ones have {@code critical: false}, because a resource that does not run
+   * also keeps the later ones stopped. Returns false if the group has no such resource.
+   */
+  public boolean isOptional(String resource) {
+    for (Resource candidate : resources.reversed()) {
+      if (options(candidate.name()).critical()) {
+        return false;
+      }
+      if (candidate.name().equals(resource)) {
+        return true;
+      }
+    }
+    return false;
   }
 
   public List<Address> addresses() {

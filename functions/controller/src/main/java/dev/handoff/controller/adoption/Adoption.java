@@ -130,6 +130,7 @@ record Adoption(
       return List.of();
     }
     return group.servicesStartedEverywhere().stream()
+        .filter(service -> !group.isOptional(service.name()))
         .filter(service -> !new Eligibility(record, group, beat).isServiceUp(service))
         .map(service -> "%s has not started on %s".formatted(service.name(), beat.node()))
         .toList();
@@ -152,6 +153,7 @@ record Adoption(
   private boolean hasNoEverywhereServiceDown(Beat beat) {
     return group.services().stream()
         .filter(service -> service.runs() == Service.Runs.EVERYWHERE)
+        .filter(service -> !group.isOptional(service.name()))
         .filter(service -> !new Eligibility(record, group, beat).isServiceUp(service))
         .flatMap(service -> beat.resource(service.name()).stream())
         .noneMatch(report -> report.state() == State.FAILED || report.state() == State.STOPPED);

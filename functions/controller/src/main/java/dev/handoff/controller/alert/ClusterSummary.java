@@ -143,7 +143,7 @@ final class ClusterSummary {
         record.hold() == null
             && status.isServed()
             && assignment.phase().handoverUnderWay() == null
-            && RequiredResources.of(group).size() == group.resources().size();
+            && !RequiredResources.isPartlyStoppedBySpec(group);
     return state
         + describeProgress(group, assignment, status)
         + (showsBackups ? "; " + describeBackups(group) : "");

@@ -278,9 +278,9 @@ public record Eligibility(ClusterRecord record, GroupSpec group, Beat beat) {
             .filter(r -> r.state() != State.RUNNING)
             .map(ResourceReport::obstacle)
             .orElse(null);
-    if (record.unproven().isAdded(name)) {
-      // Ignore a newly added service that has never run, because the group has worked without that
-      // service so far.
+    if (group.isOptional(name) || record.unproven().isAdded(name)) {
+      // Ignore an optional service. Also ignore a newly added service that has never run, because
+      // the group has worked without that service so far.
       return Optional.empty();
     }
     if (obstacle != null && group.requiresResource(name)) {

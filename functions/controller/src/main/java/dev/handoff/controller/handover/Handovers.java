@@ -324,12 +324,12 @@ public final class Handovers {
     Order order = context.orders().get(owner);
     boolean isOrderStored =
         order != null && order.role() == Role.ACTIVE && order.epoch() == assignment.epoch();
-    boolean serving = isOwnerServing(context, assignment);
-    String failure =
-        startFailureReason(
-            context,
-            assignment,
-            isOrderStored && !serving && !context.now().isBefore(phase.deadline()));
+    boolean isOverdue = isOrderStored && !context.now().isBefore(phase.deadline());
+    // Wait for optional services only until the deadline. They cannot make the start fail.
+    boolean serving =
+        isOwnerServing(context, assignment)
+            || (isOverdue && hasOwnerStartedRequiredServices(context, assignment));
+    String failure = startFailureReason(context, assignment, isOverdue && !serving);
     if (failure != null) {
       var failed =
           new ClusterEvent.StartFailed(context.group().name(), owner, assignment.epoch(), failure);
@@ -386,6 +386,15 @@ public final class Handovers {
             .reportOf(assignment.owner())
             .filter(r -> r.epoch() == assignment.epoch() && r.progress() == Progress.ACTIVE)
             .isPresent();
+  }
+
+  private static boolean hasOwnerStartedRequiredServices(
+      HandoverContext context, Assignment assignment) {
+    return context
+        .reportOf(assignment.owner())
+        .filter(report -> report.epoch() == assignment.epoch())
+        .filter(report -> RequiredResources.areReportedStarted(context.group(), report.beat()))
+        .isPresent();
   }
 
   private static Step completeHandover(

@@ -58,13 +58,14 @@ final class MoveAndBan {
     }
     return node == null
         ? moveAwayFromOwner(group.get().name(), move.lifetime())
-        : moveToNode(group.get().name(), node, move.lifetime());
+        : moveToNode(group.get(), node, move.lifetime());
   }
 
-  private OperationResult moveToNode(String group, String node, @Nullable Lifetime lifetime) {
+  private OperationResult moveToNode(GroupSpec spec, String node, @Nullable Lifetime lifetime) {
+    String group = spec.name();
     Assignment assignment = request.record().group(group);
     boolean isAlreadyOnNode =
-        node.equals(assignment.owner()) && assignment.phase() instanceof Phase.Settled;
+        node.equals(assignment.owner()) && assignment.isSettled(spec);
     RuntimeConstraint requested =
         new RuntimeConstraint(
             group,

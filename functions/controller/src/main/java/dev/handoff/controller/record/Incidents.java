@@ -233,7 +233,7 @@ public final class Incidents {
       ClusterRecord record, JournalEntry entry, List<Incident> incidents) {
     if (entry.details() instanceof ClusterEvent.HandoverBegun begun
         && !(begun.cause() instanceof Cause.Cancelled)
-        && wasServingUntilNow(record.group(begun.group()))) {
+        && wasServingUntilNow(record, begun.group())) {
       incidents.replaceAll(i ->
           i.isOpen() && i.about().equals(new IncidentSubject.Group(begun.group()))
               ? new Incident(i.about(), i.id(), entry.at(), i.times(), null)
@@ -241,9 +241,10 @@ public final class Incidents {
     }
   }
 
-  private static boolean wasServingUntilNow(Assignment group) {
+  private static boolean wasServingUntilNow(ClusterRecord record, String name) {
+    Assignment group = record.group(name);
     Phase.Handover handover = group.phase().handoverUnderWay();
-    return group.phase() instanceof Phase.Settled
+    return record.spec().group(name).filter(group::isSettled).isPresent()
         || (group.areAddressesMovingAhead() && handover != null && !handover.cause().isFailure());
   }
 

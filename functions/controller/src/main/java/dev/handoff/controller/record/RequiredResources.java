@@ -1,9 +1,15 @@
 package dev.handoff.controller.record;
 
+import dev.handoff.events.Beat;
+import dev.handoff.events.GroupReport;
+import dev.handoff.events.GroupReport.Progress;
+import dev.handoff.events.ResourceReport;
+import dev.handoff.events.spec.Address;
 import dev.handoff.events.spec.GroupSpec;
 import dev.handoff.events.spec.Resource;
 import dev.handoff.events.spec.Service;
 import java.util.List;
+import java.util.Optional;
 
 /** Determines which resources must be up for a group to count as serving clients. */
 public final class RequiredResources {
@@ -11,16 +17,65 @@ public final class RequiredResources {
 
   /**
    * Returns the resources that must be up for a group to count as serving. These are the resources
-   * that the spec starts, or all resources if the spec stops the group. A group whose services are
-   * all stopped counts as stopped, even if its addresses are assigned.
+   * that the spec starts, up to the first {@linkplain GroupSpec#isOptional optional} service, or
+   * all resources if the spec stops the group.
+   *
+   * <p>The group's first service and first address are always required. A group whose services are
+   * all stopped does not serve, even if its addresses are assigned.
    */
   public static List<Resource> of(GroupSpec group) {
-    return isStoppedBySpec(group) ? group.resources() : resourcesStartedBySpec(group);
+    if (isStoppedBySpec(group)) {
+      return group.resources();
+    }
+    List<Resource> started = resourcesStartedBySpec(group);
+    for (int i = 0; i < started.size(); i++) {
+      List<Resource> earlier = started.subList(0, i);
+      if (started.get(i) instanceof Service service
+          && group.isOptional(service.name())
+          && hasService(earlier)
+          && hasAddress(earlier) == hasAddress(started)) {
+        return earlier;
+      }
+    }
+    return started;
+  }
+
+  /**
+   * Returns whether a {@code target-role} stops some of the group's resources, while the others are
+   * meant to serve.
+   */
+  public static boolean isPartlyStoppedBySpec(GroupSpec group) {
+    return !isStoppedBySpec(group)
+        && resourcesStartedBySpec(group).size() < group.resources().size();
   }
 
   /** Returns whether the group still counts as serving while these resources are stopped. */
   public static boolean servesWithout(GroupSpec group, List<String> stopped) {
     return of(group).stream().map(Resource::name).noneMatch(stopped::contains);
+  }
+
+  /**
+   * Returns whether all of these resources are optional, and the group serves without them. This is
+   * also true of an empty list.
+   */
+  public static boolean areOptional(GroupSpec group, List<String> stopped) {
+    return stopped.stream().allMatch(group::isOptional) && servesWithout(group, stopped);
+  }
+
+  /**
+   * Returns whether a heartbeat reports that the node has started the group. The node's optional
+   * services may still be starting or failing.
+   */
+  public static boolean areReportedStarted(GroupSpec group, Beat beat) {
+    Progress progress = beat.group(group.name()).map(GroupReport::progress).orElse(null);
+    if (progress != Progress.STARTING && progress != Progress.RETRYING) {
+      return progress == Progress.ACTIVE;
+    }
+    List<Resource> required = of(group);
+    return required.size() < resourcesStartedBySpec(group).size()
+        && group.withResources(required).services().stream()
+            .map(service -> beat.resource(service.name()).map(ResourceReport::state))
+            .allMatch(Optional.of(ResourceReport.State.RUNNING)::equals);
   }
 
   /**
@@ -64,5 +119,9 @@ public final class RequiredResources {
 
   private static boolean hasService(List<Resource> resources) {
     return resources.stream().anyMatch(Service.class::isInstance);
+  }
+
+  private static boolean hasAddress(List<Resource> resources) {
+    return resources.stream().anyMatch(Address.class::isInstance);
   }
 }

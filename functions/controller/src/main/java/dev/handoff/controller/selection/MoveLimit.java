@@ -4,6 +4,7 @@ import dev.handoff.controller.handover.PlacementDecision;
 import dev.handoff.controller.liveness.ClusterLiveness;
 import dev.handoff.controller.record.Assignment;
 import dev.handoff.controller.record.ClusterRecord;
+import dev.handoff.controller.record.RequiredResources;
 import dev.handoff.events.Cause;
 import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.Hold;
@@ -53,7 +54,7 @@ public final class MoveLimit {
       if (now.isBefore(until)
           && choiceWithHold != null
           && assignment.owner().equals(choiceWithHold.node())
-          && choiceWithHold.inactive().isEmpty()) {
+          && RequiredResources.areOptional(record.spec().group(group).orElseThrow(), choiceWithHold.inactive())) {
         next = limited.withEvent(now, new ClusterEvent.Held(group, hold));
       }
     }

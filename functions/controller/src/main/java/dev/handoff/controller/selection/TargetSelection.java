@@ -79,18 +79,11 @@ public final class TargetSelection {
           group.name(),
           PlacementDecision.withoutOrdering(
               bestNode,
-              unplacedResourceNames(placed),
+              placed.unplacedMembers(),
               determineMoveCause(withoutInternalBans, liveness, group, bestNode),
               reasons));
     }
     return choices;
-  }
-
-  private static List<String> unplacedResourceNames(UnitPlacement placed) {
-    return placed.members().stream()
-        .filter(member -> member.node() == null)
-        .map(MemberPlacement::member)
-        .toList();
   }
 
   /** Returns why a group moves from its owner to the best node. */

@@ -45,7 +45,7 @@ final class FailoverWarnings {
   List<Warning> findConditions() {
     return record.spec().groups().stream()
         .filter(group -> group.managed() && !record.spec().stopsAll())
-        .filter(group -> RequiredResources.of(group).size() == group.resources().size())
+        .filter(group -> !RequiredResources.isPartlyStoppedBySpec(group))
         .flatMap(group ->
             Stream.concat(
                 findCannotFailOverWarning(group).stream(), findDrainBlockedWarning(group).stream()))
@@ -56,7 +56,7 @@ final class FailoverWarnings {
     Assignment assignment = record.group(group.name());
     // Neither raise nor clear this warning during maintenance, or while the group is not running
     // normally. Otherwise a failure of the last working node would send an all-clear.
-    if (!(assignment.phase() instanceof Phase.Settled)
+    if (!assignment.isSettled(group)
         || record.maintenance()
         || ActiveWarning.findRaised(record, WarningKind.FAILS_EVERYWHERE, group.name()).isPresent()
         || !liveness.isAlive(assignment.owner())) {

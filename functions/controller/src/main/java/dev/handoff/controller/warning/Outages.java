@@ -14,7 +14,6 @@ import dev.handoff.controller.record.RequiredResources;
 import dev.handoff.controller.record.TakeoverReadiness;
 import dev.handoff.controller.serving.ServiceStatus;
 import dev.handoff.controller.serving.Serving;
-import dev.handoff.events.GroupReport.Progress;
 import dev.handoff.events.Hold;
 import dev.handoff.events.Warning;
 import dev.handoff.events.WarningKind;
@@ -221,6 +220,7 @@ record Outages(ClusterRecord record, Serving serving, ClusterLiveness liveness) 
     // usually ends within seconds.
     if (status.isServed() || isServedAccordingToOwner(group, status)) {
       return assignment.awaitingInspection().stream()
+          .filter(service -> !RequiredResources.servesWithout(group, List.of(service)))
           .map(service -> service + " has not started, because it may still run on another node")
           .findFirst();
     }
@@ -268,10 +268,6 @@ record Outages(ClusterRecord record, Serving serving, ClusterLiveness liveness) 
         && liveness.verdictOf(owner) instanceof LivenessVerdict.Alive alive
         && !record.node(owner).isInDoubt(alive.beat())
         && new Eligibility(record, group, alive.beat()).isServing()
-        && alive
-            .beat()
-            .group(group.name())
-            .filter(g -> g.progress() == Progress.ACTIVE)
-            .isPresent();
+        && RequiredResources.areReportedStarted(group, alive.beat());
   }
 }

@@ -212,11 +212,11 @@ public final class FailureTracker {
   }
 
   /**
-   * Returns whether the node keeps restarting the service after it has reached {@code
-   * migration-threshold}.
+   * Returns whether the service has reached {@code migration-threshold}, and the spec says not to
+   * keep restarting it on this node.
    */
-  boolean retriesBeyondThreshold() {
-    return retriesBeyondThreshold;
+  boolean hasUsedUpRestarts() {
+    return !retriesBeyondThreshold && isAtThreshold();
   }
 
   /**

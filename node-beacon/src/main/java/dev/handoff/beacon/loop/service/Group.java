@@ -185,7 +185,7 @@ public final class Group {
     if (areAllServicesServing() && !isBlockedByFailure()) {
       return Progress.ACTIVE;
     }
-    return anyRequiredServiceMatches(FailureTracker::isAtThreshold)
+    return anyOrderedServiceMatches(member -> member.failures().isAtThreshold())
         ? Progress.RETRYING
         : Progress.STARTING;
   }
@@ -266,6 +266,10 @@ public final class Group {
     return spec.options(member.spec().name()).managed();
   }
 
+  private boolean isOptional(ServiceMachine member) {
+    return spec.isOptional(member.spec().name());
+  }
+
   private boolean mustNotStartOrStop(ServiceMachine member) {
     boolean blocked =
         member.failures().activeOnFail() == OnFail.BLOCK && target() != TargetState.FORCED_DOWN;
@@ -285,7 +289,10 @@ public final class Group {
     }
     return member.runsEverywhere()
         ? !desired.has(Modifier.EVERYWHERE_DOWN)
-        : target() == TargetState.UP && !hasGivenUpRestarting() && !isOrderedToStayStopped(member);
+        : target() == TargetState.UP
+            && !hasGivenUpRestarting()
+            && !isOrderedToStayStopped(member)
+            && !member.failures().hasUsedUpRestarts();
   }
 
   /** Returns whether {@code on-fail: stop} has stopped a service that should run here. */
@@ -307,24 +314,23 @@ public final class Group {
   }
 
   /**
-   * Returns whether this node has stopped retrying the group, because a service has failed too
-   * often or with {@code on-fail: standby}. The result is derived from the failure counters, so a
-   * cleanup is enough to make the node try again.
+   * Returns whether this node has stopped retrying the group, because a service that is not
+   * optional has failed too often, or any service has failed with {@code on-fail: standby}. The
+   * result is derived from the failure counters, so a cleanup is enough to make the node try again.
    */
   private boolean hasGivenUpRestarting() {
-    return anyRequiredServiceMatches(f ->
-        f.activeOnFail() == OnFail.STANDBY || (f.isAtThreshold() && !f.retriesBeyondThreshold()));
+    return anyOrderedServiceMatches(member ->
+        member.failures().activeOnFail() == OnFail.STANDBY
+            || (member.failures().hasUsedUpRestarts() && !isOptional(member)));
   }
 
   /**
-   * Returns whether the failure state of any managed service meets the condition. Services that are
-   * ordered to stay stopped are skipped.
+   * Returns whether any managed service meets the condition. Services that are ordered to stay
+   * stopped are skipped.
    */
-  private boolean anyRequiredServiceMatches(Predicate<FailureTracker> condition) {
+  private boolean anyOrderedServiceMatches(Predicate<ServiceMachine> condition) {
     for (ServiceMachine member : members) {
-      if (condition.test(member.failures())
-          && !isOrderedToStayStopped(member)
-          && isManaged(member)) {
+      if (condition.test(member) && !isOrderedToStayStopped(member) && isManaged(member)) {
         return true;
       }
     }

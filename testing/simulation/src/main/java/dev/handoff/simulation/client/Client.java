@@ -82,7 +82,7 @@ public final class Client {
     this.cloud = cloud;
     this.spec = spec;
     this.group = group;
-    this.services = group.services();
+    this.services = MachineHealth.servicesNeededByClients(group);
     this.newestServices = services;
     this.address = address;
     this.machines = machines;
@@ -170,8 +170,9 @@ public final class Client {
       if (intent != null) {
         intent.spec().groups().stream()
             .filter(any -> any.addresses().stream().anyMatch(this::isOwn))
-            .filter(any -> any.services().size() >= services.size())
-            .forEach(any -> newestServices = any.services());
+            .map(MachineHealth::servicesNeededByClients)
+            .filter(needed -> needed.size() >= services.size())
+            .forEach(needed -> newestServices = needed);
       }
     }
   }

@@ -1,6 +1,7 @@
 package dev.handoff.simulation.node;
 
 import dev.handoff.events.spec.Monitor;
+import dev.handoff.events.spec.GroupSpec;
 import dev.handoff.events.spec.Service;
 import dev.handoff.simulation.fault.FaultKind;
 import java.util.List;
@@ -44,6 +45,11 @@ public final class MachineHealth {
   /** Returns whether the machine is being shut down. */
   public boolean isLeaving() {
     return machine.truth().isLeaving();
+  }
+
+  /** Returns the services that must work for a request to be answered: all but optional ones. */
+  public static List<Service> servicesNeededByClients(GroupSpec group) {
+    return group.services().stream().filter(service -> !group.isOptional(service.name())).toList();
   }
 
   /** Whether these services answer here, behind the firewall. One that is being stopped does. */

@@ -103,6 +103,6 @@ final class OutsideAnswers {
             asBackup
                 ? its.withoutResources(its.addresses().stream().map(Address::name).toList())
                 : its)
-        .anyMatch(its -> target.health().serves(its.services()));
+        .anyMatch(its -> target.health().serves(MachineHealth.servicesNeededByClients(its)));
   }
 }

@@ -11,7 +11,10 @@ import dev.handoff.controller.operation.ApplyPreview;
 import dev.handoff.controller.port.Addresses;
 import dev.handoff.controller.port.NodeChannel.NodeReading;
 import dev.handoff.controller.record.ClusterRecord;
+import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.JournalEntry;
+import dev.handoff.events.Severity;
+import dev.handoff.events.Warning;
 import dev.handoff.events.OperatorCommand;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.NodeSpec;
@@ -167,6 +170,14 @@ abstract class ScriptedCluster {
         .map(JournalEntry::details)
         .filter(type::isInstance)
         .map(type::cast)
+        .toList();
+  }
+
+  /** Returns the critical warnings that have been raised, each of which pages the operator. */
+  List<Warning> criticalWarnings() {
+    return events(ClusterEvent.WarningRaised.class).stream()
+        .map(ClusterEvent.WarningRaised::warning)
+        .filter(warning -> warning.severity() == Severity.CRITICAL)
         .toList();
   }
 

@@ -1,0 +1,160 @@
+package dev.handoff.simulation.chaos;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import dev.handoff.controller.evaluation.Operator;
+import dev.handoff.controller.selection.PlacementPreview;
+import dev.handoff.events.ClusterEvent;
+import dev.handoff.events.OperatorCommand;
+import dev.handoff.events.Warning;
+import dev.handoff.events.WarningKind;
+import dev.handoff.simulation.fault.FaultKind;
+import dev.handoff.simulation.invariant.Fact;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import org.junit.jupiter.api.Test;
+
+/** A service that has {@code critical: false}, like all after it, bars no node and pages nobody. */
+final class OptionalServiceTest extends ScriptedCluster {
+
+  private static final int EXPORTER = 1;
+
+  private static final String EVERYWHERE =
+      """
+      cluster: c
+      link: {}
+      nodes:
+        a: {instance: i-1, interface: eni-1}
+        b: {instance: i-2, interface: eni-2}
+      groups:
+        web:
+          outside-check: {tcp: 80}
+          resources:
+            ip: {type: elastic-ip, allocation: eipalloc-1}
+            httpd: {type: systemd, unit: httpd, start-timeout: 20s}
+            exporter: {type: systemd, unit: exporter, critical: false, runs: everywhere}
+      """;
+
+  private static final String ON_OWNER = EVERYWHERE.replace(", runs: everywhere", "");
+
+  private final List<String> stopsOfHttpd = new ArrayList<>();
+
+  @Override
+  void observe(Fact fact) {
+    if (fact instanceof Fact.ServiceChanged(_, String node, String service, boolean runs)
+        && service.equals("httpd")
+        && !runs) {
+      stopsOfHttpd.add(node);
+    }
+  }
+
+  /** Crashes a service and keeps it from starting again. */
+  private void breakService(String node, int service) {
+    begin(node, FaultKind.START_FAILS, service);
+    begin(node, FaultKind.SERVICE_CRASH, service).run();
+    pass(Duration.ofMinutes(2));
+  }
+
+  private void powerOff(String node) {
+    Objects.requireNonNull(machines.get(node)).powerOff("is off");
+  }
+
+  private List<WarningKind> pages() {
+    return criticalWarnings().stream().map(Warning::kind).toList();
+  }
+
+  @Test
+  void aBackupOnWhichItIsDownTakesOverWithoutAPage() {
+    start(EVERYWHERE);
+    breakService("b", EXPORTER);
+
+    powerOff("a");
+
+    assertEquals(List.of("b"), running("httpd"));
+    assertEquals(List.of(), pages());
+  }
+
+  @Test
+  void thatBackupCountsAsAbleToTakeOverEvenIfItIsDownOnTheOwnerToo() {
+    start(EVERYWHERE);
+
+    breakService("a", EXPORTER);
+    breakService("b", EXPORTER);
+
+    assertTrue(PlacementPreview.of(evidence()).couldTakeOver("web", "b"));
+  }
+
+  @Test
+  void anOperatorCanMoveTheGroupToThatBackup() {
+    start(EVERYWHERE);
+    breakService("b", EXPORTER);
+
+    Operator.Reply reply = operate(OperatorCommand.Move.ordinary("web", "b", null));
+
+    assertInstanceOf(Operator.Reply.Done.class, reply);
+    assertEquals(List.of("b"), running("httpd"));
+  }
+
+  @Test
+  void itsFailureOnTheOwnerPagesNobody() {
+    start(ON_OWNER);
+
+    breakService("a", EXPORTER);
+
+    assertEquals(List.of(), pages());
+  }
+
+  @Test
+  void itsFailureStopsNoOtherServiceWithWhenAllFailStop() {
+    start(ON_OWNER + "defaults: {when-all-fail: stop}");
+
+    breakService("a", EXPORTER);
+
+    assertEquals(List.of(), stopsOfHttpd);
+  }
+
+  @Test
+  void itsEndlessRestartsDoNotFailATakeover() {
+    start(ON_OWNER + "defaults: {migration-threshold: 0}");
+    begin("b", FaultKind.START_FAILS, EXPORTER);
+
+    operate(OperatorCommand.Move.ordinary("web", "b", null));
+    pass(Duration.ofMinutes(3));
+
+    assertEquals(List.of(), events(ClusterEvent.StartFailed.class));
+    assertFalse(record().isHandingOver());
+  }
+
+  @Test
+  void theOutsideCheckStillPagesWhileItIsStopped() {
+    start(ON_OWNER);
+    breakService("a", EXPORTER);
+
+    fault("a", FaultKind.DROPS_CLIENTS);
+
+    assertEquals(List.of(WarningKind.GROUP_DOWN), pages());
+  }
+
+  @Test
+  void aGroupWithNoServiceRunningStillPages() {
+    start(ON_OWNER.replace("20s}", "20s, critical: false}").replace("    outside-check: {tcp: 80}\n", ""));
+
+    breakService("a", 0);
+
+    assertEquals(List.of(WarningKind.GROUP_DOWN), pages());
+  }
+
+  @Test
+  void aServiceBeforeACriticalOneIsNotOptional() {
+    start(EVERYWHERE + "      logger: {type: systemd, unit: logger}\n");
+
+    breakService("b", EXPORTER);
+
+    assertFalse(PlacementPreview.of(evidence()).couldTakeOver("web", "b"));
+  }
+}
