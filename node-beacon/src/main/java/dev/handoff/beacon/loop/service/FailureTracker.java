@@ -220,6 +220,17 @@ public final class FailureTracker {
   }
 
   /**
+   * Returns whether one more failed start would reach {@code migration-threshold}, and would leave
+   * the new process running if the group has no other node.
+   */
+  boolean wouldFailedStartMoveGroup() {
+    return retriesBeyondThreshold
+        && !isUnproven()
+        && !isAtThreshold()
+        && meta.isAtThreshold(failCount() + failedStartWeight);
+  }
+
+  /**
    * Returns whether a failed service may be left running for now. An unmanaged service always may.
    * A managed service may run until its restart is due, but only if the node retries beyond {@code
    * migration-threshold} and no {@code on-fail} action is in force.

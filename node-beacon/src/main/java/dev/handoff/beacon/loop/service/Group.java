@@ -136,7 +136,7 @@ public final class Group {
           && member.runsEverywhere()
           && shouldRun(member)
           && member.mayStart(nowNanos)) {
-        member.start(nowNanos, out);
+        member.start(false, nowNanos, out);
       }
     }
   }
@@ -226,8 +226,14 @@ public final class Group {
         && member.mayStart(nowNanos)
         && areDependenciesRunning(memberIndex)
         && isTrueInAllGroupsOfService(memberIndex, Group::dependentsAllowStart)) {
-      member.start(nowNanos, out);
+      member.start(
+          !isTrueInAllGroupsOfService(memberIndex, Group::canClientsDoWithout), nowNanos, out);
     }
+  }
+
+  /** Returns whether the service is optional, or this node is not the group's owner. */
+  private boolean canClientsDoWithout(int memberIndex) {
+    return target() != TargetState.UP || isOptional(members.get(memberIndex));
   }
 
   private boolean dependentsAllowStop(int memberIndex) {

@@ -34,6 +34,9 @@ final class Health {
   /** How long the checks had already been failing when the latest failure was recorded. */
   private Duration failingFor = Duration.ZERO;
 
+  /** Whether the latest failure was that of a monitor, while the service's process kept running. */
+  private boolean failedWhileAlive;
+
   Health(FailureRecord record) {
     failures = new FailureTracker(record);
   }
@@ -105,6 +108,38 @@ final class Health {
   void recordFailedStart(String detail, long nowNanos, Outbox out) {
     monitors.stopMonitoring(out);
     failures.recordFailedStart(detail, nowNanos);
+    failedWhileAlive = false;
+  }
+
+  /** Records a failed start of a service whose monitors have not passed in time. */
+  void recordMonitorsNotPassing(Service spec, String detail, long nowNanos) {
+    failedWhileAlive = hasProcess(spec) && !monitors.suggestsProcessExit();
+    failures.recordFailedStart(detail, nowNanos);
+  }
+
+  /**
+   * Records a failed monitor of a running service, and returns whether the service must be stopped.
+   *
+   * @param ranForNanos how long the service had been running
+   */
+  boolean recordMonitorFailure(
+      Service spec, OnFail onFail, String detail, long ranForNanos, long nowNanos) {
+    boolean mustStop = recordFailure(spec, onFail, detail, ranForNanos, nowNanos);
+    failedWhileAlive = hasProcess(spec) && !monitors.suggestsProcessExit();
+    return mustStop;
+  }
+
+  /** Records that the service's process has exited, so that its next start follows a crash. */
+  void markProcessGone() {
+    failedWhileAlive = false;
+  }
+
+  /**
+   * Returns whether the next start replaces a process that failed while it was alive, and a failure
+   * of that start would make the group leave this node.
+   */
+  boolean wouldFailOverIfRestartDoesNotHelp() {
+    return failedWhileAlive && failures.awaitsRestart() && failures.wouldFailedStartMoveGroup();
   }
 
   /**

@@ -192,6 +192,19 @@ public final class MonitorSet {
     }
   }
 
+  /**
+   * Returns whether the service's supervisor has reported it as down, or a check of the process
+   * itself has failed.
+   */
+  boolean suggestsProcessExit() {
+    return monitorStates.stream()
+        .anyMatch(state ->
+            state.temporary
+                || state.reportedDown
+                || (state.lastResult != null
+                    && new MonitorResult(state.monitor, state.lastResult).indicatesProcessExit()));
+  }
+
   /** Returns whether the temporary check that {@link #confirmDown} added has not passed yet. */
   boolean isConfirmingDown() {
     return monitorStates.stream().anyMatch(state -> state.temporary);

@@ -25,11 +25,11 @@ final class Monitoring {
 
   /**
    * Starts the monitors of a service that was just started, and returns the next phase. The
-   * monitors have until the deadline to pass.
+   * monitors have until the given phase's deadline to pass.
    */
-  Phase verifyStart(long instanceTask, long deadlineNanos, long nowNanos) {
+  Phase verifyStart(Phase.Verifying verifying, long nowNanos) {
     health.monitors().startVerifying(definition.current().monitors(), nowNanos);
-    return transitionToRunningIfHealthy(new Phase.Verifying(instanceTask, deadlineNanos), nowNanos);
+    return transitionToRunningIfHealthy(verifying, nowNanos);
   }
 
   /**
@@ -52,7 +52,7 @@ final class Monitoring {
     if (phase instanceof Phase.Verifying) {
       // Give the new monitors a full start timeout, because the start may have used up its time
       // waiting for a wrong monitor that the new plan corrects.
-      return verifyStart(phase.instance(), Nanos.after(nowNanos, spec.startTimeout()), nowNanos);
+      return verifyStart(Phase.Verifying.startingNow(phase.instance(), spec, nowNanos), nowNanos);
     }
     health.monitors().startMonitoring(spec.monitors(), nowNanos);
     return phase;
@@ -105,8 +105,11 @@ final class Monitoring {
     }
     Service spec = definition.current();
     String limit = Durations.format(verifying.timeout(spec));
-    String detail =
-        "not up within its start-timeout of " + limit + ": " + health.describeMonitorFailure();
+    String within =
+        verifying.shortenedTimeout() == null
+            ? "its start-timeout of " + limit
+            : limit + " of its restart";
+    String detail = "not up within " + within + ": " + health.describeMonitorFailure();
     // Record the failure of an external service but keep its monitors running, so that they detect
     // its recovery. The beacon cannot restart an external service, so a failed start would never be
     // retried.
@@ -115,7 +118,7 @@ final class Monitoring {
       health.failures().recordExternalFailure(detail);
       return running;
     }
-    health.failures().recordFailedStart(detail, nowNanos);
+    health.recordMonitorsNotPassing(spec, detail, nowNanos);
     return transitionToUnhealthyOrBroken(verifying, nowNanos, out);
   }
 
@@ -132,6 +135,7 @@ final class Monitoring {
       Phase phase, MonitorSet.MonitorResult result, long nowNanos, Outbox out) {
     if (result.indicatesProcessExit()) {
       health.failures().backoff().onProcessExited();
+      health.markProcessGone();
     }
     if (phase instanceof Phase.Running running) {
       if (health.monitors().allOk()) {
@@ -158,7 +162,7 @@ final class Monitoring {
       health.monitors().stopMonitoring(out);
       return new Phase.Removed();
     }
-    if (!health.recordFailure(spec, onFail, failure.detail(), ranForNanos, nowNanos)) {
+    if (!health.recordMonitorFailure(spec, onFail, failure.detail(), ranForNanos, nowNanos)) {
       return running;
     }
     if (failure.recovery() == Recovery.AWAIT_START) {

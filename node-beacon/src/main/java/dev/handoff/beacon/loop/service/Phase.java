@@ -144,6 +144,11 @@ sealed interface Phase {
       /** A normal start of a service that is down, and whose dependents are down too. */
       START,
       /**
+       * A start that replaces a process which was alive but failed its monitors, while clients wait
+       * for the service. Such a restart often does not help, so the monitors get less time to pass.
+       */
+      REPLACE,
+      /**
        * The restoration of an address that was {@link Removed}, while its dependents keep running.
        */
       RESTORE;
@@ -208,16 +213,26 @@ sealed interface Phase {
    * The service has started, but not all of its monitors have passed yet.
    *
    * @param instance the task number of the start action
+   * @param shortenedTimeout the time that the monitors get after the start action if that ends
+   *     before the start timeout, or else null
    */
-  record Verifying(long instance, long deadlineNanos) implements Monitored, Timed {
+  record Verifying(long instance, long deadlineNanos, @Nullable Duration shortenedTimeout)
+      implements Monitored, Timed {
+
+    /** Returns the phase in which the monitors get a full start timeout from now. */
+    static Verifying startingNow(long instance, Service spec, long nowNanos) {
+      return new Verifying(instance, Nanos.after(nowNanos, spec.startTimeout()), null);
+    }
+
     @Override
     public Duration timeout(Service spec) {
-      return spec.startTimeout();
+      return shortenedTimeout == null ? spec.startTimeout() : shortenedTimeout;
     }
 
     @Override
     public Verifying withPauseExcluded(Pause pause, Service spec) {
-      return new Verifying(instance, Nanos.after(deadlineNanos, pause.atMostNanos()));
+      return new Verifying(
+          instance, Nanos.after(deadlineNanos, pause.atMostNanos()), shortenedTimeout);
     }
   }
 
@@ -305,7 +320,7 @@ sealed interface Phase {
     return switch (this) {
       case Unknown _, Inspecting _, Verifying _, Running _, Removed _, Unhealthy _ -> false;
       case InTransition p -> p.failed;
-      case Launching p -> p.purpose == Launching.Purpose.START;
+      case Launching p -> p.purpose != Launching.Purpose.RESTORE;
       case Stopped _, Unresponsive _, Aborting _, Broken _, Stopping _, Stuck _ -> true;
     };
   }

@@ -241,10 +241,17 @@ public final class ServiceMachine {
     }
   }
 
-  /** Starts the service. Requires {@link #mayStart}. */
-  void start(long nowNanos, Outbox out) {
-    phase =
-        starts.startService(isAddressMissing() ? Purpose.RESTORE : Purpose.START, nowNanos, out);
+  /**
+   * Starts the service. Requires {@link #mayStart}.
+   *
+   * @param isNeededByClients whether this node owns a group that cannot serve without the service
+   */
+  void start(boolean isNeededByClients, long nowNanos, Outbox out) {
+    boolean replacesLiveProcess =
+        isNeededByClients && isDown() && health.wouldFailOverIfRestartDoesNotHelp();
+    Purpose purpose =
+        isAddressMissing() ? Purpose.RESTORE : replacesLiveProcess ? Purpose.REPLACE : Purpose.START;
+    phase = starts.startService(purpose, nowNanos, out);
   }
 
   /**
@@ -339,6 +346,9 @@ public final class ServiceMachine {
   }
 
   public void onProcessExited(long task, String detail, long nowNanos, Outbox out) {
+    if (phase instanceof Phase.Monitored p && p.instance() == task) {
+      health.markProcessGone();
+    }
     phase =
         switch (phase) {
           case Phase.Launching p ->
@@ -424,7 +434,7 @@ public final class ServiceMachine {
     // Restart the start timeout, because the running checks were just cancelled. If the pause came
     // at the end of a slow start, the new checks would not fit into the remaining time.
     if (phase instanceof Phase.Verifying p) {
-      phase = new Phase.Verifying(p.instance(), Nanos.after(nowNanos, spec().startTimeout()));
+      phase = Phase.Verifying.startingNow(p.instance(), spec(), nowNanos);
     }
   }
 

@@ -10,12 +10,20 @@ import dev.handoff.events.spec.Service;
 import dev.handoff.events.spec.ServiceType;
 import dev.handoff.events.text.Durations;
 import java.time.Duration;
+import java.util.Collections;
+import java.util.List;
 
 /**
  * Runs a service's start action, and hands a started service to {@link Monitoring}. Each method
  * returns the service's next {@link Phase}.
  */
 final class Starts {
+
+  /**
+   * The least time that the monitors get after a live process was replaced. It equals the start
+   * timeout that the recipes give a proxy.
+   */
+  private static final Duration MIN_TIME_AFTER_REPLACEMENT = Duration.ofSeconds(20);
 
   private final Definition definition;
   private final Health health;
@@ -50,12 +58,7 @@ final class Starts {
       if (Health.hasProcess(definition.current()) && health.failures().failCount() > 0) {
         health.failures().backoff().onProcessRestarted(nowNanos);
       }
-      // Give the monitors the rest of the start timeout to pass. If the start action was allowed to
-      // run beyond that timeout, give them a full new timeout.
-      Duration timeout = launching.timeout(definition.current());
-      long dueNanos = Nanos.after(launching.startedAtNanos(), timeout);
-      long deadlineNanos = nowNanos < dueNanos ? dueNanos : Nanos.after(nowNanos, timeout);
-      return monitoring.verifyStart(launching.task(), deadlineNanos, nowNanos);
+      return monitoring.verifyStart(planVerification(launching, nowNanos), nowNanos);
     }
     // Ignore one failed start if the machine was paused meanwhile, because the pause may have made
     // systemd's own timeout expire. Counting the failure would ban a healthy service from this
@@ -68,6 +71,27 @@ final class Starts {
       recordStartActionFailure(launching, outcome.detail(), nowNanos, out);
     }
     return new Phase.Broken();
+  }
+
+  /**
+   * Returns the phase in which the monitors verify a finished start action. They get the rest of
+   * the start timeout to pass, or a full new timeout if the action was allowed to run beyond it.
+   *
+   * <p>After a live process was replaced, they get at most a third of the timeout, but not less
+   * than {@link #MIN_TIME_AFTER_REPLACEMENT}. The process had not crashed, so the cause of its
+   * failure often outlasts the restart, and the group should fail over soon. If the group has no
+   * other node, the new process keeps running and may still pass.
+   */
+  private Phase.Verifying planVerification(Phase.Launching launching, long nowNanos) {
+    Duration timeout = launching.timeout(definition.current());
+    long dueNanos = Nanos.after(launching.startedAtNanos(), timeout);
+    long deadlineNanos = nowNanos < dueNanos ? dueNanos : Nanos.after(nowNanos, timeout);
+    Duration shortened =
+        Collections.max(List.of(Duration.ofSeconds(timeout.toSeconds() / 3), MIN_TIME_AFTER_REPLACEMENT));
+    long shortenedDeadlineNanos = Nanos.after(nowNanos, shortened);
+    return launching.purpose() == Purpose.REPLACE && shortenedDeadlineNanos < deadlineNanos
+        ? new Phase.Verifying(launching.task(), shortenedDeadlineNanos, shortened)
+        : new Phase.Verifying(launching.task(), deadlineNanos, null);
   }
 
   /**
@@ -126,7 +150,7 @@ final class Starts {
   private void recordStartActionFailure(
       Phase.Launching launching, String detail, long nowNanos, Outbox out) {
     switch (launching.purpose()) {
-      case START -> health.recordFailedStart(detail, nowNanos, out);
+      case START, REPLACE -> health.recordFailedStart(detail, nowNanos, out);
       case RESTORE ->
           health.recordFailure(definition.current(), OnFail.RESTART, detail, 0, nowNanos);
     }
