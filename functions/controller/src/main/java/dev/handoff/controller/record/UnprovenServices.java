@@ -57,6 +57,11 @@ public record UnprovenServices(List<Entry> open, List<String> passed, List<Strin
     return findEntry(service).filter(entry -> entry.what().added()).isPresent();
   }
 
+  /** Returns whether a service has a monitor that has not passed on any node yet. */
+  public boolean hasUnprovenMonitor(String service) {
+    return findEntry(service).filter(entry -> !entry.what().monitors().isEmpty()).isPresent();
+  }
+
   /** Returns whether a service is unproven and belongs to a group that has never run. */
   public boolean ranNowhere(String service) {
     return findEntry(service).filter(Entry::ranNowhere).isPresent();

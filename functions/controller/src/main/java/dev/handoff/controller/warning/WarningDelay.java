@@ -4,15 +4,19 @@ import dev.handoff.controller.eligibility.Eligibility;
 import dev.handoff.controller.eligibility.Obstacle;
 import dev.handoff.controller.liveness.ClusterLiveness;
 import dev.handoff.controller.record.ActiveWarning;
+import dev.handoff.controller.record.Assignment;
 import dev.handoff.controller.record.ClusterRecord;
+import dev.handoff.controller.record.RequiredResources;
 import dev.handoff.controller.record.RuntimeConstraint;
 import dev.handoff.events.Beat;
+import dev.handoff.events.ResourceReport;
 import dev.handoff.events.Warning;
 import dev.handoff.events.WarningDefinition;
 import dev.handoff.events.WarningDefinition.Trait;
 import dev.handoff.events.WarningKind;
 import dev.handoff.events.spec.GroupSpec;
 import dev.handoff.events.spec.NodeSpec;
+import dev.handoff.events.spec.Service;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -24,6 +28,13 @@ record WarningDelay(ClusterRecord record, ClusterLiveness liveness, Instant now)
 
   /** The interval at which an alert is repeated while its condition persists. */
   static final Duration REMINDER_INTERVAL = Duration.ofDays(1);
+
+  /**
+   * How much later {@code group-down} is raised while a start waits for a monitor that has never
+   * passed. It equals the default start timeout, and is fixed so that a real hang is still reported
+   * within three minutes.
+   */
+  private static final Duration UNPROVEN_MONITOR_GRACE = Duration.ofSeconds(60);
 
   /**
    * Returns whether an alert is due: the first one, the daily reminder, or one because the
@@ -46,7 +57,39 @@ record WarningDelay(ClusterRecord record, ClusterLiveness liveness, Instant now)
     WarningDefinition definition = warning.kind().definition();
     return definition
         .delay(warning.mild() || active.isAnnounced())
-        .plus(gracePeriodForRestart(warning));
+        .plus(gracePeriodForRestart(warning))
+        .plus(mayBeCausedByMistypedMonitor(warning) ? UNPROVEN_MONITOR_GRACE : Duration.ZERO);
+  }
+
+  /**
+   * Returns whether a group counts as down only because its owner waits for a monitor that has
+   * never passed. If the monitor is mistyped, that wait takes the whole start timeout although
+   * clients are served. Returns false if a later service has to wait too, because clients need it.
+   */
+  private boolean mayBeCausedByMistypedMonitor(Warning warning) {
+    if (warning.kind() != WarningKind.GROUP_DOWN) {
+      return false;
+    }
+    GroupSpec group = record.spec().group(Objects.requireNonNull(warning.group())).orElse(null);
+    Assignment assignment = record.group(warning.group());
+    Beat beat = liveness.heartbeatOf(assignment.owner()).orElse(null);
+    if (group == null || beat == null || !assignment.ordersStart(beat.node(), beat.boot())) {
+      return false;
+    }
+    var eligibility = new Eligibility(record, group, beat);
+    List<Service> notUp =
+        group.withResources(RequiredResources.of(group)).services().stream()
+            .filter(service -> !eligibility.isServiceUp(service))
+            .toList();
+    return !notUp.isEmpty()
+        && notUp.stream().allMatch(service -> isStartingWithUnprovenMonitor(service, beat));
+  }
+
+  private boolean isStartingWithUnprovenMonitor(Service service, Beat beat) {
+    return record.unproven().hasUnprovenMonitor(service.name())
+        && beat.resource(service.name())
+            .filter(report -> report.state() == ResourceReport.State.STARTING)
+            .isPresent();
   }
 
   /**

@@ -171,4 +171,63 @@ final class UnprovenTest extends ScriptedCluster {
         .map(raised -> raised.warning().kind())
         .toList();
   }
+
+  @Test
+  void anAddedServiceWithAMistypedMonitorOnlyWarns() {
+    start(spec(HTTPD));
+
+    apply(spec(HTTPD, MISTYPED.replace("httpd", "exporter")));
+    pass(Duration.ofMinutes(5));
+
+    assertEquals(List.of(WarningKind.NEVER_PASSED), warnings());
+  }
+
+  private void startAndMistypeMonitor(String... laterServices) {
+    String later = String.join("", laterServices);
+    start(spec(HTTPD + later));
+    apply(spec(MISTYPED + later));
+    pass(Duration.ofMinutes(1));
+  }
+
+  @Test
+  void aMoveWithAMistypedMonitorPagesNobody() {
+    startAndMistypeMonitor();
+
+    operate(OperatorCommand.Move.ordinary("web", "b", null));
+
+    assertEquals(List.of("b"), running("httpd"));
+    assertEquals(List.of(), criticalWarnings());
+  }
+
+  @Test
+  void aFailoverWithAMistypedMonitorPagesNobody() {
+    startAndMistypeMonitor();
+
+    fault("a", FaultKind.NODE_CRASH);
+
+    assertEquals(List.of("b"), running("httpd"));
+    assertEquals(List.of(), criticalWarnings());
+  }
+
+  @Test
+  void aServiceThatWaitsForAMistypedMonitorPages() {
+    startAndMistypeMonitor(", " + EXPORTER);
+
+    fault("a", FaultKind.NODE_CRASH);
+
+    assertEquals(WarningKind.GROUP_DOWN, criticalWarnings().getFirst().kind());
+  }
+
+  @Test
+  void anUnprovenMonitorDefersThePageForAHungStartByAMinuteAtMost() {
+    start(spec(HTTPD));
+    apply(spec(MISTYPED.replace("}}", "}, start-timeout: 10m}")));
+    pass(Duration.ofMinutes(1));
+    begin("b", FaultKind.START_HANGS);
+
+    operate(OperatorCommand.Move.ordinary("web", "b", null));
+    pass(Duration.ofMinutes(2));
+
+    assertEquals(WarningKind.GROUP_DOWN, criticalWarnings().getFirst().kind());
+  }
 }
