@@ -53,6 +53,11 @@ public final class SimulatedCluster {
     return new SimulatedCluster(cluster);
   }
 
+  /** Assigns all addresses to a node, as they were before Handoff was installed. */
+  public void assignAddressesTo(String node) {
+    cluster.spec.addresses().forEach(address -> cluster.addresses.assign(address, node));
+  }
+
   /** Lets a node report this about a service, whatever its orders are. */
   public void report(String node, ResourceReport report) {
     cluster.node(node).reports(report);

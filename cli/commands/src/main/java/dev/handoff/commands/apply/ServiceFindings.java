@@ -1,5 +1,6 @@
 package dev.handoff.commands.apply;
 
+import dev.handoff.controller.adoption.FirstStart;
 import dev.handoff.controller.eligibility.Eligibility;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.events.ResourceReport.State;
@@ -125,11 +126,30 @@ final class ServiceFindings {
     String problem =
         "%s cannot start on %s: %s%s"
             .formatted(service.name(), node, reason, bindFailureAdvice(group, service));
-    if (failsEverywhere || record.unproven().isAdded(service.name())) {
+    if (blocksFirstStart(group, service, node)) {
+      errors.add("%s\n  %s waits: %s".formatted(problem, group.name(), FirstStart.adviceForWaitingOn(node)));
+    } else if (failsEverywhere || record.unproven().isAdded(service.name())) {
       errors.add(problem);
+    } else if (group.isOptional(service.name())) {
+      warnings.add(problem);
     } else {
       warnings.add("%s cannot fail over to %s, because %s".formatted(group.name(), node, problem));
     }
+  }
+
+  /**
+   * Returns whether a new group waits for the service on this node, because the node has one of its
+   * addresses and may be serving clients.
+   */
+  private boolean blocksFirstStart(GroupSpec group, Service service, String node) {
+    return record.group(group.name()).isNew()
+        && group.managed()
+        && service.runs() == Service.Runs.EVERYWHERE
+        && !group.isOptional(service.name())
+        && !Eligibility.isExcludedBySpecOrOperator(record, group, node)
+        && view.addresses().stream()
+            .anyMatch(address ->
+                node.equals(address.node()) && group.resource(address.name()).isPresent());
   }
 
   /**

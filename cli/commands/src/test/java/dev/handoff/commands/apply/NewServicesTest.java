@@ -168,4 +168,15 @@ final class NewServicesTest {
     SpecResult read = SpecReader.read("cluster.yaml", yaml);
     return assertInstanceOf(SpecResult.Valid.class, read, read::toString).spec();
   }
+
+  @Test
+  void aProxyThatCannotStartWhereTheAddressIsFailsTheApplyAndNamesStandby() {
+    cluster.assignAddressesTo("node-a");
+    cluster.report("node-a", NOT_STARTED);
+
+    var error = assertThrows(ClusterClientException.class, () -> applyFirst(SPEC));
+
+    assertEquals(1, error.getExitCode());
+    assertTrue(String.valueOf(error.getMessage()).contains("'handoff standby node-a'"), error::getMessage);
+  }
 }

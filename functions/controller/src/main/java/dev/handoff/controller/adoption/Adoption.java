@@ -1,6 +1,7 @@
 package dev.handoff.controller.adoption;
 
 import dev.handoff.controller.eligibility.Eligibility;
+import dev.handoff.controller.eligibility.Obstacle;
 import dev.handoff.controller.handover.PlacementDecision;
 import dev.handoff.controller.handover.Step;
 import dev.handoff.controller.liveness.ClusterLiveness;
@@ -52,10 +53,22 @@ record Adoption(
             // Skip a node on which a 'runs: everywhere' service is down, unless no node is eligible
             // at all. A health check that fails on every node is no reason to stop a running group.
             .filter(beat -> choice.node() == null || hasNoEverywhereServiceDown(beat))
+            // Skip a node that the group would leave at once because of earlier failures, unless it
+            // runs a program that must be stopped in an orderly handover.
+            .filter(beat -> choice.node() == null || group.hasExclusiveProgram() || !hasFailed(beat))
             .toList();
     List<String> reasonsToWait = reasonsToWait(candidates);
-    if (choice.node() == null) {
-      candidates.forEach(beat -> reasonsToWait.addAll(describeMissingStarts(beat)));
+    for (Beat beat : liveness.heartbeats().toList()) {
+      if (mayServeOutsideItsUnit(beat)) {
+        describeMissingStarts(beat).stream()
+            .findFirst()
+            .ifPresent(missing ->
+                reasonsToWait.add(missing + "; " + FirstStart.adviceForWaitingOn(beat.node())));
+      } else if (choice.node() == null
+          && candidates.contains(beat)
+          && !group.controlledServices().isEmpty()) {
+        reasonsToWait.addAll(describeMissingStarts(beat));
+      }
     }
     if (!reasonsToWait.isEmpty()) {
       Phase waiting = new Phase.Stopped(reasonsToWait);
@@ -120,15 +133,21 @@ record Adoption(
   }
 
   /**
+   * Returns whether clients may be served by the node although its services do not start, because
+   * it has an address. For example, a server that was started outside its systemd unit keeps the
+   * unit from starting. Returns false once an operator has sent the group away from the node.
+   */
+  private boolean mayServeOutsideItsUnit(Beat beat) {
+    return countAddressesAt(beat.node()) > 0
+        && !Eligibility.isExcludedBySpecOrOperator(record, group, beat.node());
+  }
+
+  /**
    * Returns one line for each {@code runs: everywhere} service that has not started on the node.
-   * Adoption waits for these services, because the node's running resources may depend on them. For
-   * example, a server that was started outside its systemd unit keeps the unit from starting. If
-   * the node became the owner, it would then remove a working address.
+   * Adoption waits for these services, because the node's running resources may depend on them. If
+   * the node became the owner, it would stop those resources, and remove a working address.
    */
   private List<String> describeMissingStarts(Beat beat) {
-    if (group.controlledServices().isEmpty()) {
-      return List.of();
-    }
     return group.servicesStartedEverywhere().stream()
         .filter(service -> !group.isOptional(service.name()))
         .filter(service -> !new Eligibility(record, group, beat).isServiceUp(service))
@@ -143,6 +162,11 @@ record Adoption(
   private boolean runsPartOfGroup(Beat beat) {
     int exclusive = group.controlledServices().size();
     return exclusive == 0 || servicesNotRunning(beat).size() < exclusive;
+  }
+
+  private boolean hasFailed(Beat beat) {
+    return new Eligibility(record, group, beat)
+        .obstacles().stream().anyMatch(obstacle -> obstacle.kind() == Obstacle.Kind.FAILED);
   }
 
   private boolean hasLostHolder() {

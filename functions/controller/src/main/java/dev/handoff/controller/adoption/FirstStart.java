@@ -7,6 +7,7 @@ import dev.handoff.controller.handover.PlacementDecision;
 import dev.handoff.controller.handover.Step;
 import dev.handoff.controller.liveness.ClusterLiveness;
 import dev.handoff.controller.liveness.LivenessVerdict;
+import dev.handoff.controller.record.ActiveWarning;
 import dev.handoff.controller.record.Assignment;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.controller.record.Copies;
@@ -14,6 +15,7 @@ import dev.handoff.controller.record.Holder;
 import dev.handoff.controller.record.Phase;
 import dev.handoff.events.Beat;
 import dev.handoff.events.ResourceReport;
+import dev.handoff.events.WarningKind;
 import dev.handoff.events.spec.BeatSpec;
 import dev.handoff.events.spec.GroupSpec;
 import dev.handoff.events.spec.Service;
@@ -78,9 +80,12 @@ public final class FirstStart {
     if (adoption.isPresent() && adoption.get().next().isNew()) {
       // The first owner is not known yet, so check again later. Keep the recorded list of duplicate
       // services unchanged, because the choice of the owner determines which copies would be
-      // stopped.
+      // stopped. Once the operator has been paged, the wait may last for days, so stop polling.
+      Assignment waiting = adoption.get().next().withCopies(pendingCopies);
       return Optional.of(
-          new Step.RequeueAfter(adoption.get().next().withCopies(pendingCopies), beat.interval()));
+          ActiveWarning.findRaised(record, WarningKind.GROUP_DOWN, group.name()).isPresent()
+              ? new Step.NoChange(waiting)
+              : new Step.RequeueAfter(waiting, beat.interval()));
     }
     String owner = adoption.isPresent() ? adoption.get().next().owner() : choice.node();
     return RunningCopies.findCopiesNeedingConsent(
@@ -91,6 +96,15 @@ public final class FirstStart {
                     .withCopies(copies)
                     .withPhase(new Phase.Stopped(List.of(copies.describe())))))
         .or(() -> adoption);
+  }
+
+  /**
+   * Returns the advice for a first start that waits because the node with the group's address
+   * cannot start a {@code runs: everywhere} service.
+   */
+  public static String adviceForWaitingOn(String node) {
+    return "the address stays there, because a server may be running outside its unit; run 'handoff standby %s' to start on another node"
+        .formatted(node);
   }
 
   /**

@@ -163,13 +163,14 @@ public final class Convergence {
                 .anyMatch(spare -> PermittedWaits.mayRunElsewhere(group, spare, truth, nowNanos)));
   }
 
-  /** The first start does not take an address from a node whose beacon has never reported. */
+  /** The first start does not take an address from a node that may be serving clients. */
   private boolean awaitsNodeWithAddress(GroupSpec group) {
     return group.addresses().stream()
         .anyMatch(address ->
             place.apply(address) instanceof Place.AtNode(String node)
-                && !alive.test(node)
-                && ledger.announced().presence(node) == Presence.NEVER_SEEN);
+                && (alive.test(node)
+                    ? PermittedWaits.holdsUpFirstStart(group, node, truth)
+                    : ledger.announced().presence(node) == Presence.NEVER_SEEN));
   }
 
   /** A service that a spec has added may run on another node, which is lost, or has it blocked. */

@@ -69,6 +69,23 @@ final class PermittedWaits {
         });
   }
 
+  /**
+   * Whether the group has never started, and the node that has its address is up but fails to start
+   * a service that should run everywhere. Handoff cannot tell this from a server that runs outside
+   * its unit, so it waits until an operator sends the group away from the node.
+   */
+  static boolean holdsUpFirstStart(GroupSpec group, String nodeWithAddress, GroundTruth truth) {
+    Ledger ledger = truth.ledger();
+    NodeGroundTruth node = truth.node(nodeWithAddress);
+    return ledger != null
+        && ledger.announced().group(group.name()).stage() == Announced.Stage.NEW
+        && !ledger.intent().mayBar(group.name(), nodeWithAddress)
+        && !node.off().holds()
+        && group.servicesStartedEverywhere().stream()
+            .map(NodeGroundTruth::instance)
+            .anyMatch(service -> node.isFailing(service));
+  }
+
   private static boolean cannotStop(NodeGroundTruth node, GroupSpec group) {
     boolean stuck = node.anythingUnkillable().holds() || node.isImpaired();
     return group.exclusiveServices().stream()

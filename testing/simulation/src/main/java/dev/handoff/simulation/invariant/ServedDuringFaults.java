@@ -142,6 +142,11 @@ final class ServedDuringFaults implements Invariant {
       boolean stays =
           firewalled && !dropped.mustLeave(group, request.node(), spare, truth, nowNanos);
       Excuse excuse = stays ? Excuse.ONLY_ALERTS : permitted.excuse(group, spare, truth, nowNanos);
+      if (excuse == null
+          && request.node() != null
+          && PermittedWaits.holdsUpFirstStart(group, request.node(), truth)) {
+        excuse = Excuse.KEPT_DOWN;
+      }
       if (excuse == null && cutOff && GatewayRules.isHeldByScore(request, spare, truth)) {
         excuse = Excuse.HELD_BY_SCORE;
       }
