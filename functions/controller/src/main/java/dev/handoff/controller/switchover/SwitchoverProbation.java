@@ -82,8 +82,11 @@ public record SwitchoverProbation(
     }
     // If the previous switchover is still being verified, keep its probation instead of starting a
     // new one. A rollback then returns to the original owner, even if a second command has sent the
-    // group to a third node.
-    if (before.isOnProbation() && !before.mayRollBackTo(to)) {
+    // group to a third node. A group that returns to its original owner gets a new probation only
+    // if the node that it leaves has served. Otherwise a rollback would go to the target of a
+    // cancelled move, and would withdraw the standby that cancelled it.
+    boolean hasServed = before.phase().handoverUnderWay() == null;
+    if (before.isOnProbation() && !(hasServed && before.mayRollBackTo(to))) {
       return record;
     }
     boolean joinsAFailover =

@@ -457,4 +457,22 @@ final class ProbationTest extends ScriptedCluster {
   private String failure() {
     return String.valueOf(Objects.requireNonNull(record().group("web").probation()).failure());
   }
+
+  @Test
+  void theStandbyThatCancelledAMoveHoldsIfTheOwnerThenReboots() {
+    start(PAIR);
+    operate(OperatorCommand.Move.ordinary("web", "b", null));
+    while (!"b".equals(record().group("web").owner())) {
+      pass(Duration.ofMillis(1));
+    }
+    operate(TestRecords.standby("b"));
+    while (record().isHandingOver()) {
+      pass(Duration.ofMillis(100));
+    }
+
+    fault("a", FaultKind.NODE_REBOOT);
+
+    assertTrue(record().node("b").standby());
+    assertEquals(List.of("a"), running("httpd"));
+  }
 }
