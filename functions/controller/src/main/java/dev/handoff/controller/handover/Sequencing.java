@@ -1,6 +1,7 @@
 package dev.handoff.controller.handover;
 
 import dev.handoff.controller.liveness.ClusterLiveness;
+import dev.handoff.controller.record.ActiveWarning;
 import dev.handoff.controller.record.Assignment;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.controller.record.NodeRecord.Presence;
@@ -9,6 +10,7 @@ import dev.handoff.controller.record.Phase.Handover;
 import dev.handoff.events.Cause;
 import dev.handoff.events.GroupReport.Progress;
 import dev.handoff.events.ResourceReport;
+import dev.handoff.events.WarningKind;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.Constraint;
 import dev.handoff.events.spec.GroupSpec;
@@ -178,10 +180,9 @@ public final class Sequencing {
             && first.owner().equals(predecessorPlacement.node())
             && (handover == null || handover.cause().movesOnlyAddresses());
     if (!edge.order().mandatory()) {
-      boolean stuck =
-          first.hold() != null
-              || (first.phase() instanceof Phase.Moving moving && moving.refusal() != null);
-      return predecessorPlacement.node() != null && !arrived && !stuck;
+      return predecessorPlacement.node() != null
+          && !arrived
+          && !isStuck(edge.first(), record, liveness);
     }
     boolean runs =
         arrived
@@ -193,6 +194,34 @@ public final class Sequencing {
                         r.progress() == Progress.ACTIVE
                             && !isRequiredServiceStopped(r, edge.requiredResources())));
     return !runs;
+  }
+
+  /**
+   * Returns whether a group's start may never finish. An order with {@code mandatory: false} does
+   * not wait for such a group, because it applies only while both groups are starting.
+   */
+  private static boolean isStuck(GroupSpec group, ClusterRecord record, ClusterLiveness liveness) {
+    Assignment assignment = record.group(group.name());
+    return assignment.hold() != null
+        || switch (assignment.phase()) {
+          case Phase.Moving moving -> moving.refusal() != null;
+          case Phase.Waiting waiting ->
+              orderConstraintEdges(record.spec())
+                  .filter(edge -> edge.then().name().equals(group.name()))
+                  .filter(edge -> edge.first().name().equals(waiting.first()))
+                  .anyMatch(edge -> isStuck(edge.first(), record, liveness));
+          case Phase.Starting _, Phase.Settled _, Phase.PartiallyActive _ ->
+              reportedStateOf(liveness, assignment.owner(), group)
+                  .filter(report -> report.epoch() == assignment.epoch())
+                  .anyMatch(report -> report.progress() == Progress.RETRYING);
+          // A first start can wait for an operator. Short waits are normal, so go on only once the
+          // operator has been paged.
+          case Phase.Stopped _ ->
+              assignment.isNew()
+                  && ActiveWarning.findRaised(record, WarningKind.GROUP_DOWN, group.name())
+                      .isPresent();
+          case Phase.Releasing _ -> false;
+        };
   }
 
   /**

@@ -150,4 +150,27 @@ class StartOrderTest extends OrderedCluster {
     assertEquals(new Place.AtNode("b"), cloud.addresses().place(record().spec(), address));
     assertTrue(actions.contains("start db b"), actions::toString);
   }
+
+  /** Applies a first spec while fs, the first group of the chain, starts on no node. */
+  private void startWithBrokenFs(String yaml) {
+    ClusterSpec spec = boot(yaml);
+    machines.keySet().forEach(node -> begin(node, FaultKind.START_FAILS, CHAIN.size() - 1));
+    apply(spec);
+    pass(Duration.ofMinutes(3));
+  }
+
+  @Test
+  void anOrderThatIsNotMandatoryDoesNotWaitForAGroupThatKeepsFailingToStart() {
+    startWithBrokenFs(spec(false, true, false));
+
+    assertEquals(List.of("a"), running("db"));
+  }
+
+  @Test
+  void anOrderThatIsNotMandatoryDoesNotWaitForAGroupThatWaitsForAStuckOne() {
+    startWithBrokenFs(spec(false, true, false).replace("db, mandatory: false", "db, mandatory: true"));
+
+    assertEquals(List.of(), running("db"));
+    assertEquals(List.of("a"), running("httpd"));
+  }
 }
