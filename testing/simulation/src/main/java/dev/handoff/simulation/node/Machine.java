@@ -45,6 +45,12 @@ public final class Machine {
   /** How late a timer fires at most. */
   private static final long TIMER_SLACK_NANOS = Duration.ofMillis(2).toNanos();
 
+  /**
+   * The least time from one boot to the next. A real machine needs longer to start its kernel and
+   * shut it down again.
+   */
+  private static final Duration MIN_BOOT_DURATION = Duration.ofSeconds(10);
+
   private static final Action.SaveLease NO_LEASE = new Action.SaveLease(null, List.of());
 
   private final MachineFiles files = new MachineFiles();
@@ -75,6 +81,11 @@ public final class Machine {
 
   private boolean beaconHasPlan;
   private int boots;
+
+  /** The earliest time of the next boot, and whether a request to power on waits for it. */
+  private long nextBootNanos;
+
+  private boolean isBootPending;
 
   /** Counts boots and beacons: work that was begun under another number is void. */
   private long generation;
@@ -222,11 +233,27 @@ public final class Machine {
 
   // Lifecycle.
 
-  /** Powers the machine on; a while later its beacon starts. */
+  /**
+   * Powers the machine on; a while later its beacon starts. If it has booted within the last {@link
+   * #MIN_BOOT_DURATION}, it comes up only when that time is over.
+   */
   public void powerOn() {
     if (on || lost) {
       return;
     }
+    if (queue.nowNanos() < nextBootNanos) {
+      isBootPending = true;
+      queue.after(
+          nextBootNanos - queue.nowNanos(),
+          () -> {
+            if (isBootPending) {
+              powerOn();
+            }
+          });
+      return;
+    }
+    isBootPending = false;
+    nextBootNanos = queue.nowNanos() + MIN_BOOT_DURATION.toNanos();
     on = true;
     generation++;
     boot = name + "-boot-" + ++boots;
@@ -255,6 +282,7 @@ public final class Machine {
 
   /** Powers the machine off. */
   public void powerOff(String why) {
+    isBootPending = false;
     if (on) {
       on = false;
       generation++;
