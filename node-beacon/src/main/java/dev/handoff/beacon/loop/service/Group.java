@@ -402,14 +402,24 @@ public final class Group {
    * <p>In a forced stop, a dependent that has failed to stop is treated as down, so that it does
    * not keep the other services running. The same applies on a backup with self-fencing, because
    * another node may have taken over while this machine was paused.
+   *
+   * <p>Before a group's first start, a failed service does not wait for exclusive dependents.
+   * Nothing stops those until the group has an owner, and the first start waits for this service.
    */
   private boolean areDependentsDown(int memberIndex) {
     boolean ignoresFailedStops =
         target() == TargetState.FORCED_DOWN
             || (target() == TargetState.DOWN && desired.has(Modifier.SELF_FENCING));
+    boolean ignoresExclusive =
+        desired.has(Modifier.NEW)
+            && target() == TargetState.LEFT_ALONE
+            && members.get(memberIndex).failures().awaitsRestart();
     for (int j = memberIndex + 1; j < members.size(); j++) {
       ServiceMachine dependent = members.get(j);
-      boolean isTreatedAsDown = dependent.isDown() || (ignoresFailedStops && dependent.isStuck());
+      boolean isTreatedAsDown =
+          dependent.isDown()
+              || (ignoresFailedStops && dependent.isStuck())
+              || (ignoresExclusive && !dependent.runsEverywhere());
       if (dependsOn(j, memberIndex) && isManaged(dependent) && !isTreatedAsDown) {
         return false;
       }

@@ -10,6 +10,7 @@ import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.simulation.fault.FaultKind;
 import dev.handoff.simulation.invariant.Fact;
 import java.time.Duration;
+import java.util.Objects;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -41,8 +42,7 @@ final class ServerOutsideItsUnitTest extends ScriptedCluster {
   }
 
   /** Applies the first spec, waits three minutes, and returns what repairs node a. */
-  private Runnable applyFirstSpec(String yaml) {
-    ClusterSpec spec = boot(yaml);
+  private Runnable applyFirstSpec(ClusterSpec spec) {
     spec.addresses().forEach(address -> cloud.addresses().assign("c", address, "eni-1"));
     Runnable repair = begin("a", FaultKind.START_FAILS);
     apply(spec);
@@ -57,7 +57,7 @@ final class ServerOutsideItsUnitTest extends ScriptedCluster {
 
   @Test
   void theAddressStays() {
-    applyFirstSpec(SPEC);
+    applyFirstSpec(boot(SPEC));
 
     pass(Duration.ofMinutes(10));
 
@@ -66,7 +66,7 @@ final class ServerOutsideItsUnitTest extends ScriptedCluster {
 
   @Test
   void thePageNamesTheStandby() {
-    applyFirstSpec(SPEC);
+    applyFirstSpec(boot(SPEC));
 
     String detail = criticalWarnings().getFirst().detail();
 
@@ -75,7 +75,7 @@ final class ServerOutsideItsUnitTest extends ScriptedCluster {
 
   @Test
   void aStandbyEndsTheWait() {
-    applyFirstSpec(SPEC);
+    applyFirstSpec(boot(SPEC));
 
     operate(TestRecords.standby("a"));
     pass(Duration.ofSeconds(20));
@@ -85,7 +85,7 @@ final class ServerOutsideItsUnitTest extends ScriptedCluster {
 
   @Test
   void aRepairEndsTheWaitWithoutAnotherPage() {
-    Runnable repair = applyFirstSpec(SPEC);
+    Runnable repair = applyFirstSpec(boot(SPEC));
 
     repair.run();
     pass(Duration.ofMinutes(2));
@@ -95,8 +95,20 @@ final class ServerOutsideItsUnitTest extends ScriptedCluster {
   }
 
   @Test
+  void aRepairEndsTheWaitAlthoughALaterServiceIsAlreadyRunning() {
+    ClusterSpec spec = boot(SPEC + "      worker: {type: systemd, unit: worker}\n");
+    Objects.requireNonNull(machines.get("a")).runsAlready(spec.groups().getFirst().services().getLast());
+    Runnable repair = applyFirstSpec(spec);
+
+    repair.run();
+    pass(Duration.ofMinutes(2));
+
+    assertFalse(record().group("web").isNew());
+  }
+
+  @Test
   void aLongWaitKeepsNoFunctionRunning() {
-    applyFirstSpec(SPEC);
+    applyFirstSpec(boot(SPEC));
 
     int idleSeconds = 0;
     for (int second = 0; second < 120; second++) {
@@ -109,7 +121,7 @@ final class ServerOutsideItsUnitTest extends ScriptedCluster {
 
   @Test
   void anOptionalServiceIsNotWaitedFor() {
-    applyFirstSpec(SPEC.replace("everywhere", "everywhere, critical: false"));
+    applyFirstSpec(boot(SPEC.replace("everywhere", "everywhere, critical: false")));
 
     assertFalse(record().group("web").isNew());
   }
