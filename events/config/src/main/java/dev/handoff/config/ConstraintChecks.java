@@ -50,9 +50,10 @@ final class ConstraintChecks {
       switch (placed.value()) {
         case Constraint.Colocation colocation ->
             addEdgeOrReportCycle(
-                colocation.group(), colocation.with(), colocations, placed.origin().place());
+                spec, colocation.group(), colocation.with(), colocations, placed.origin().place());
         case Constraint.Order order ->
-            addEdgeOrReportCycle(order.first(), order.then(), orders, placed.origin().place());
+            addEdgeOrReportCycle(
+                spec, order.first(), order.then(), orders, placed.origin().place());
         case Constraint.ByRule location -> {
           for (String name : attributesTestedBy(location.rule()).toList()) {
             warnIfAttributeIsUnknown(name, knownAttributes, placed.origin().place());
@@ -63,14 +64,14 @@ final class ConstraintChecks {
       }
     }
     if (!spec.symmetric()) {
-      spec.groups().forEach(group -> warnIfNoLocationConstraint(group, constraints));
+      spec.groups().forEach(group -> warnIfNoLocationConstraint(spec, group, constraints));
     }
   }
 
   private void addEdgeOrReportCycle(
-      String fromName, String toName, ConstraintGraph graph, Place place) {
-    String from = names.groupOf(fromName);
-    String to = names.groupOf(toName);
+      ClusterSpec spec, String fromName, String toName, ConstraintGraph graph, Place place) {
+    String from = spec.groupOf(fromName).map(GroupSpec::name).orElse(null);
+    String to = spec.groupOf(toName).map(GroupSpec::name).orElse(null);
     if (from == null || to == null) {
       return; // Skip the constraint, because its unknown name has already been reported.
     }
@@ -143,8 +144,7 @@ final class ConstraintChecks {
   private void warnIfProbeNeedsGroupAddress(
       ClusterSpec spec, Constraint.ByRule location, Place place) {
     boolean hasPublicAddress =
-        spec.groups().stream()
-            .filter(group -> group.name().equals(names.groupOf(location.group())))
+        spec.groupOf(location.group()).stream()
             .flatMap(group -> group.addresses().stream())
             .anyMatch(a -> a instanceof Address.ElasticIp || a instanceof Address.PublicIp);
     if (!hasPublicAddress || !location.score().isMinusInfinity()) {
@@ -186,16 +186,17 @@ final class ConstraintChecks {
     }
   }
 
-  private void warnIfNoLocationConstraint(GroupSpec group, List<Placed<Constraint>> constraints) {
+  private void warnIfNoLocationConstraint(
+      ClusterSpec spec, GroupSpec group, List<Placed<Constraint>> constraints) {
     boolean hasLocation =
         constraints.stream()
             .map(Placed::value)
             .anyMatch(constraint ->
                 switch (constraint) {
                   case Constraint.OnNode location ->
-                      group.name().equals(names.groupOf(location.group()));
+                      spec.groupsOf(location.group()).contains(group);
                   case Constraint.ByRule location ->
-                      group.name().equals(names.groupOf(location.group()));
+                      spec.groupsOf(location.group()).contains(group);
                   case Constraint.Colocation colocation -> false;
                   case Constraint.Order _ -> false;
                 });

@@ -127,15 +127,6 @@ final class Names {
     });
   }
 
-  /**
-   * Returns the group that a group name or resource name refers to, or null if the name is not
-   * declared.
-   */
-  @Nullable String groupOf(String name) {
-    ResourceDeclaration resource = resources.get(name);
-    return groups.containsKey(name) ? name : resource == null ? null : resource.group();
-  }
-
   /** Returns the position of a node's declaration in the file. */
   Place placeOfNode(String node) {
     return nodes.getOrDefault(node, Place.START);

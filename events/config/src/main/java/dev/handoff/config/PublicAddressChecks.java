@@ -148,8 +148,8 @@ record PublicAddressChecks(Problems problems, Names names) {
     for (Constraint constraint : spec.constraints()) {
       if (constraint instanceof Constraint.Colocation(var group, var with, var score, _)
           && score.isMinusInfinity()) {
-        String one = Objects.requireNonNullElse(names.groupOf(group), "");
-        String other = Objects.requireNonNullElse(names.groupOf(with), "");
+        String one = spec.groupOf(group).map(GroupSpec::name).orElse("");
+        String other = spec.groupOf(with).map(GroupSpec::name).orElse("");
         if (!one.equals(other) && both.contains(one) && both.contains(other)) {
           return true;
         }

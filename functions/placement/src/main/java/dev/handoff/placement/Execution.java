@@ -23,8 +23,8 @@ final class Execution {
     this.chosenNodes = chosenNodes;
     for (PlacementConstraint constraint : table.problem.constraints()) {
       if (constraint instanceof PlacementConstraint.UnmanagedGroup(String id)
-          && table.ends.indexOf(id) >= 0) {
-        unmanagedGroups.set(table.unitOf[table.firstMember(table.ends.indexOf(id))]);
+          && table.endNamed(id) >= 0) {
+        unmanagedGroups.set(table.unitOf[table.firstMember(table.endNamed(id))]);
       }
     }
   }

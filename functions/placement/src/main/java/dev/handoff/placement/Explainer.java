@@ -203,9 +203,6 @@ final class Explainer {
     int primary =
         link.isMandatory() ? table.lastMember(link.primary()) : table.firstMember(link.primary());
     return new Term.Follows(
-        link.id(),
-        table.ends.get(link.primary()),
-        nodeName(chosenNodes[primary]),
-        new Score(score));
+        link.id(), table.nameOf(link.primary()), nodeName(chosenNodes[primary]), new Score(score));
   }
 }

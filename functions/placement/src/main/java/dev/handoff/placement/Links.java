@@ -43,8 +43,8 @@ final class Links {
   }
 
   private void addColocation(PlacementConstraint.Colocation constraint) {
-    int dependent = table.ends.indexOf(constraint.dependent());
-    int primary = table.ends.indexOf(constraint.primary());
+    int dependent = table.endNamed(constraint.dependent());
+    int primary = table.endNamed(constraint.primary());
     int score = constraint.score().value();
     if (dependent >= 0 && primary >= 0 && score != 0) {
       addLink(new Link(constraint.id(), dependent, primary, score, constraint.influence()));
@@ -91,7 +91,7 @@ final class Links {
       return byPriority;
     }
     int byKind = Integer.compare(resourceKindRank(other), resourceKindRank(partner));
-    return byKind != 0 ? byKind : table.ends.get(partner).compareTo(table.ends.get(other));
+    return byKind != 0 ? byKind : table.nameOf(partner).compareTo(table.nameOf(other));
   }
 
   /** Returns the colocations in which the given member or group is the dependent. */

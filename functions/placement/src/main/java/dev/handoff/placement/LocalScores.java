@@ -67,7 +67,7 @@ final class LocalScores {
   }
 
   private void applyNodeConstraint(PlacementConstraint.OnNode constraint) {
-    int end = table.ends.indexOf(constraint.subject());
+    int end = table.endNamed(constraint.subject());
     int node = table.nodes.indexOf(constraint.node());
     if (end >= 0 && node >= 0 && !constraint.hasExpired(table.problem.now())) {
       addLocationScore(end, node, constraint.score().value(), Source.LOCATION, constraint);
@@ -75,7 +75,7 @@ final class LocalScores {
   }
 
   private void applyRuleConstraint(PlacementConstraint.ByRule constraint) {
-    int end = table.ends.indexOf(constraint.subject());
+    int end = table.endNamed(constraint.subject());
     if (end < 0) {
       return;
     }

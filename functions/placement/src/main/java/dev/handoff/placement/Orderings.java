@@ -39,8 +39,8 @@ final class Orderings {
   private void addConstraintOrderings(int[] chosenNodes) {
     for (PlacementConstraint constraint : table.problem.constraints()) {
       if (constraint instanceof PlacementConstraint.Order order) {
-        int first = table.ends.indexOf(order.first());
-        int then = table.ends.indexOf(order.then());
+        int first = table.endNamed(order.first());
+        int then = table.endNamed(order.then());
         if (first >= 0 && then >= 0) {
           for (int instance : table.instances(then)) {
             if (table.areInterleavedClones(then, first)

@@ -24,7 +24,8 @@ final class ScoreTable {
 
   final PlacementProblem problem;
   final NameIndex nodes;
-  final NameIndex ends;
+  private final NameIndex unitNames;
+  private final NameIndex memberNames;
   final int nodeCount;
   final int memberCount;
 
@@ -79,7 +80,8 @@ final class ScoreTable {
     memberCount = firstMemberOf[units.size()];
     members = new Member[memberCount];
     unitOf = new int[memberCount];
-    ends = new NameIndex(indexMembersAndCollectNames(units));
+    memberNames = new NameIndex(indexMembersAndCollectNames(units));
+    unitNames = new NameIndex(units.stream().map(Unit::name).toArray(String[]::new));
     nodes = new NameIndex(nodeNames(problem.nodes()));
     availability = new Availability[nodeCount];
     available = new boolean[nodeCount];
@@ -97,7 +99,7 @@ final class ScoreTable {
   }
 
   private String[] indexMembersAndCollectNames(List<Unit> units) {
-    String[] names = new String[memberCount + units.size()];
+    String[] names = new String[memberCount];
     for (int u = 0; u < units.size(); u++) {
       Unit unit = units.get(u);
       for (int i = firstMemberOf[u]; i < firstMemberOf[u + 1]; i++) {
@@ -105,9 +107,6 @@ final class ScoreTable {
         unitOf[i] = u;
         names[i] = members[i].name();
       }
-      // For a resource outside a group, this adds the same name a second time. The duplicate is
-      // harmless, because a lookup returns the first match.
-      names[memberCount + u] = unit.name();
     }
     return names;
   }
@@ -189,6 +188,19 @@ final class ScoreTable {
    */
   int endOf(int unit) {
     return unit(unit).isGroup() ? memberCount + unit : firstMemberOf[unit];
+  }
+
+  /**
+   * Returns the end that a name in a constraint refers to, or -1 if there is none. As in the spec,
+   * the name of a group means that group, even if a member has the same name.
+   */
+  int endNamed(String name) {
+    int unit = unitNames.indexOf(name);
+    return unit >= 0 ? endOf(unit) : memberNames.indexOf(name);
+  }
+
+  String nameOf(int end) {
+    return isGroup(end) ? unitNames.get(end - memberCount) : memberNames.get(end);
   }
 
   boolean isGroup(int end) {
@@ -287,7 +299,7 @@ final class ScoreTable {
   private void indexClones() {
     for (PlacementConstraint constraint : problem.constraints()) {
       if (constraint instanceof PlacementConstraint.Clone clone) {
-        int head = ends.indexOf(clone.id());
+        int head = endNamed(clone.id());
         clones.put(head, clone);
         for (int i = 1; i <= clone.instances(); i++) {
           headOfUnit.put(unitOf[head] + i, head);

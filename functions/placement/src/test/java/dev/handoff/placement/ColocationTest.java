@@ -33,6 +33,20 @@ class ColocationTest {
     assertEquals("n2 n2", scenario.placed());
   }
 
+  /** If the name meant only the last member, the first one would stay behind on n1. */
+  @Test
+  void aNameThatAGroupSharesWithItsMemberMeansTheGroup() {
+    Scene scenario =
+        Scene.with("n1", "n2")
+            .group("d", "ip", "d")
+            .resource("p")
+            .on("n1", "ip", "d", "p")
+            .location("p", "n2", INFINITY)
+            .colocation("d", "p", INFINITY);
+
+    assertEquals("n2 n2 n2", scenario.placed());
+  }
+
   /** A mandatory colocation allows only the primary's node, and a stopped primary has none. */
   @Test
   void aDependentOfAStoppedPrimaryStops() {

@@ -67,7 +67,7 @@ record NewServices(ClusterClient cluster, Set<String> names) {
     String name = service.name();
     return !record.isReplacedByApply()
         && !record.unproven().isAdded(name)
-        && record.spec().groupsOf(name).stream()
+        && record.spec().groupsWithResource(name).stream()
             .filter(group ->
                 group.services().stream()
                     .anyMatch(live ->

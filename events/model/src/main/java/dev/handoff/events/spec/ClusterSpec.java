@@ -164,30 +164,36 @@ public record ClusterSpec(
   }
 
   /**
-   * Returns the group with the given name, or all groups that contain a resource with that name.
+   * Returns the groups that a name in a constraint or a command refers to. The name of a group
+   * means that group, even if one of its services has the same name. Any other name means a
+   * resource, which several groups may share.
    */
   public List<GroupSpec> groupsOf(String groupOrResource) {
-    return groups.stream()
-        .filter(g -> g.name().equals(groupOrResource) || g.resource(groupOrResource).isPresent())
-        .toList();
+    return group(groupOrResource)
+        .map(List::of)
+        .orElseGet(() -> groupsWithResource(groupOrResource));
   }
 
   /**
-   * Returns the group with the given name, or else the first group that contains a resource with
-   * that name. If several groups share a service, the first is sufficient, because they all have
-   * the same definition and failure settings for that service.
+   * Returns the first of {@link #groupsOf}. If several groups share a service, the first is
+   * sufficient, because they all have the same definition and failure settings for that service.
    */
   public Optional<GroupSpec> groupOf(String groupOrResource) {
-    Optional<GroupSpec> named = group(groupOrResource);
-    if (named.isPresent()) {
-      return named;
-    }
-    for (GroupSpec group : groups) {
-      if (group.resource(groupOrResource).isPresent()) {
-        return Optional.of(group);
-      }
-    }
-    return Optional.empty();
+    return groupsOf(groupOrResource).stream().findFirst();
+  }
+
+  /**
+   * Returns the groups that contain a resource. Use this method for a name that can only mean a
+   * resource, such as one in a heartbeat or in the cluster record. A group does not match by its
+   * own name.
+   */
+  public List<GroupSpec> groupsWithResource(String resource) {
+    return groups.stream().filter(group -> group.resource(resource).isPresent()).toList();
+  }
+
+  /** Returns whether any group contains a resource with this name. */
+  public boolean hasResource(String resource) {
+    return !groupsWithResource(resource).isEmpty();
   }
 
   /** Returns a copy with every group unmanaged, as in maintenance. */

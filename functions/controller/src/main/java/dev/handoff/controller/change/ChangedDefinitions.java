@@ -208,7 +208,7 @@ public final class ChangedDefinitions {
     });
     List<String> groups =
         services.stream()
-            .flatMap(service -> record.spec().groupsOf(service).stream())
+            .flatMap(service -> record.spec().groupsWithResource(service).stream())
             .map(GroupSpec::name)
             .toList();
     groups.forEach(group ->

@@ -106,7 +106,7 @@ public final class SpecEffects {
         resource ->
             resource instanceof Service service
                     && service.runs() == Service.Runs.EVERYWHERE
-                    && next.spec().groupsOf(service.name()).size() == 1
+                    && next.spec().groupsWithResource(service.name()).size() == 1
                 ? exclusive.stream()
                     .filter(s -> s.name().equals(service.name()))
                     .findFirst()
@@ -328,7 +328,7 @@ public final class SpecEffects {
    * otherwise empty.
    */
   private static Optional<Service> findServiceRunningEverywhere(ClusterRecord record, String name) {
-    return record.spec().groupsOf(name).stream()
+    return record.spec().groupsWithResource(name).stream()
         .flatMap(group -> group.services().stream())
         .filter(service -> service.name().equals(name) && service.runs() == Service.Runs.EVERYWHERE)
         .findFirst();

@@ -107,8 +107,8 @@ final class AddressesFirst {
               case Constraint.Colocation _, Constraint.OnNode _, Constraint.ByRule _ ->
                   Stream.<String>empty();
             })
-        .anyMatch(name ->
-            context.group().name().equals(name) || context.group().resource(name).isPresent());
+        .flatMap(name -> context.cluster().groupsOf(name).stream())
+        .anyMatch(group -> group.name().equals(context.group().name()));
   }
 
   private static boolean hasOwnerNotRebooted(HandoverContext context, Assignment assignment) {

@@ -59,7 +59,9 @@ public final class Sequencing {
      */
     List<String> requiredResources() {
       List<String> all = first.resources().stream().map(Resource::name).toList();
-      return all.contains(order.first()) ? all.subList(0, all.indexOf(order.first()) + 1) : all;
+      return order.first().equals(first.name())
+          ? all
+          : all.subList(0, all.indexOf(order.first()) + 1);
     }
 
     /**
@@ -137,7 +139,8 @@ public final class Sequencing {
     String follows = null;
     for (Edge edge :
         orderConstraintEdges(record.spec()).filter(e -> e.then().name().equals(group)).toList()) {
-      if (choice.inactive().contains(edge.order().then())) {
+      String then = edge.order().then();
+      if (!then.equals(group) && choice.inactive().contains(then)) {
         // Skip the constraint, because it names an inactive resource and does not apply to the rest
         // of the group.
         continue;

@@ -201,7 +201,7 @@ public final class Incidents {
       ClusterRecord record, ClusterEvent.ResourceKilled kill) {
     return Stream.<IncidentSubject>concat(
             Stream.of(new IncidentSubject.Resource(kill.resource(), kill.node())),
-            record.spec().groupsOf(kill.resource()).stream()
+            record.spec().groupsWithResource(kill.resource()).stream()
                 .map(group -> new IncidentSubject.Group(group.name())))
         .filter(subject -> record.findOpenIncident(subject).isPresent())
         .findFirst()

@@ -73,6 +73,7 @@ record ConstraintsInForce(
         : record
             .spec()
             .groupOf(colocation.group())
+            .filter(group -> !group.name().equals(colocation.group()))
             .map(group -> group.options(colocation.group()).critical())
             .orElse(true);
   }
