@@ -199,7 +199,7 @@ public record Beat(
   public boolean reportsUnknownService(ClusterSpec spec) {
     return resources.stream()
         .anyMatch(
-            s -> s.state() != ResourceReport.State.STOPPED && spec.groupOf(s.resource()).isEmpty());
+            s -> s.state() != ResourceReport.State.STOPPED && !spec.hasResource(s.resource()));
   }
 
   /** Returns the node's report on the named group, or empty if the heartbeat has no such report. */

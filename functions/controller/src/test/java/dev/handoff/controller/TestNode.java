@@ -42,6 +42,7 @@ final class TestNode {
   private final List<MissedBeat> missed = new ArrayList<>();
   private final Map<String, String> attributes = new TreeMap<>();
   private final Map<String, ResourceReport> reported = new TreeMap<>();
+  private final List<ResourceReport> invented = new ArrayList<>();
   private final Map<String, String> neverPassed = new TreeMap<>();
   private final List<OutsideReport> outside = new ArrayList<>();
   private BeaconReport beacon = BeaconReport.EMPTY;
@@ -140,6 +141,7 @@ final class TestNode {
                 null));
       }
     }
+    reports.addAll(invented);
     reports.replaceAll(report -> reported.getOrDefault(report.resource(), report));
     reports.replaceAll(r ->
         new ResourceReport(
@@ -266,6 +268,12 @@ final class TestNode {
   /** Reports this state of a service, regardless of the orders, until the node is healed. */
   void reports(ResourceReport report) {
     reported.put(report.resource(), report);
+    changed = true;
+  }
+
+  /** Adds a report about something that is not in the node's plan. */
+  void invents(ResourceReport report) {
+    invented.add(report);
     changed = true;
   }
 

@@ -13,11 +13,9 @@ import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.Hold;
 import dev.handoff.events.JournalEntry;
 import dev.handoff.events.ResourceReport;
-import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.GroupSpec;
 import dev.handoff.events.spec.Meta;
 import dev.handoff.events.spec.NodeSpec;
-import dev.handoff.events.spec.Resource;
 import dev.handoff.events.text.Columns;
 import dev.handoff.events.text.FailCounts;
 import dev.handoff.events.text.TimeText;
@@ -216,12 +214,6 @@ final class ClusterSummary {
     return nodes.isEmpty() ? Takeover.NO_CANDIDATE : Phrases.joinWithAnd(nodes) + " can take over";
   }
 
-  private boolean isBannedByFailures(GroupSpec group, Resource resource, String node) {
-    int threshold = group.options(resource.name()).meta().migrationThreshold().value();
-    var failures = record.node(node).failures(resource.name());
-    return failures.onFail() != null || Meta.isAtThreshold(failures.count(), threshold);
-  }
-
   private Optional<String> describeNodeProblems(NodeSpec node) {
     NodeRecord nodeRecord = record.node(node.name());
     List<String> problems = new ArrayList<>();
@@ -245,8 +237,7 @@ final class ClusterSummary {
   }
 
   private String describeResourceFailures(String resource, String node) {
-    ClusterSpec spec = record.spec();
-    GroupSpec group = spec.groupOf(resource).orElse(null);
+    GroupSpec group = record.spec().groupsWithResource(resource).stream().findFirst().orElse(null);
     var failures = record.node(node).failures(resource);
     if (group == null) {
       return resource + " failed";
@@ -259,10 +250,7 @@ final class ClusterSummary {
     if (status != null && status.isServed() && node.equals(status.node())) {
       return resource + " is running, after " + describePastFailures(failures.count(), threshold);
     }
-    boolean isBanned =
-        spec.group(group.name())
-            .filter(g -> isBannedByFailures(g, requireResource(g, resource), node))
-            .isPresent();
+    boolean isBanned = failures.onFail() != null || Meta.isAtThreshold(failures.count(), threshold);
     // Avoid printing the same words twice. The node's error message may repeat failCountText, for
     // example "did not start".
     String detail =
@@ -283,10 +271,6 @@ final class ClusterSummary {
     return (count == 1 ? "1 failure" : count + " failures")
         + " on this node"
         + (FailCounts.isFinite(threshold) ? " (the limit is " + threshold + ")" : "");
-  }
-
-  private static Resource requireResource(GroupSpec group, String name) {
-    return group.resource(name).orElseThrow();
   }
 
   private boolean isActiveBan(RuntimeConstraint constraint) {

@@ -101,10 +101,10 @@ public final class SpecSteps {
    */
   private Map<String, Long> introducingSpecNumbers(ClusterSpec next) {
     Map<String, Long> specNumbers = new TreeMap<>(record.entered());
-    specNumbers.keySet().removeIf(service -> next.groupOf(service).isEmpty());
+    specNumbers.keySet().removeIf(service -> !next.hasResource(service));
     next.groups().stream()
         .flatMap(group -> group.services().stream())
-        .filter(service -> record.spec().groupOf(service.name()).isEmpty())
+        .filter(service -> !record.spec().hasResource(service.name()))
         .forEach(service -> specNumbers.put(service.name(), record.specNumber() + 1));
     return specNumbers;
   }
@@ -137,7 +137,7 @@ public final class SpecSteps {
               .map(NodeSpec::instance)
               .equals(next.node(name).map(NodeSpec::instance));
       Map<String, NodeRecord.Failures> failures = new TreeMap<>(node.failures());
-      failures.keySet().removeIf(service -> next.groupOf(service).isEmpty());
+      failures.keySet().removeIf(service -> !next.hasResource(service));
       return node.withFailures(failures)
           .withFormerPlans(sameMachine ? plans : plans.withUnknownPlan());
     });

@@ -304,7 +304,8 @@ public final class NodeStatusUpdate {
     Map<String, Failures> next = new TreeMap<>();
     Set<String> seen = new HashSet<>();
     for (ResourceReport report : beat.resources()) {
-      Optional<GroupSpec> group = record.spec().groupOf(report.resource());
+      Optional<GroupSpec> group =
+          record.spec().groupsWithResource(report.resource()).stream().findFirst();
       if (group.isEmpty() || !seen.add(report.resource())) {
         // Skip a duplicate report, or a resource that exists only in the node's outdated plan.
         continue;

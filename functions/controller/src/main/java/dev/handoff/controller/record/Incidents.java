@@ -330,7 +330,7 @@ public final class Incidents {
       case IncidentSubject.Fallback(String group) -> spec.group(group).isPresent();
       case IncidentSubject.Node(String node) -> spec.node(node).isPresent();
       case IncidentSubject.Resource(String resource, String node) ->
-          spec.groupOf(resource).isPresent() && spec.node(node).isPresent();
+          spec.hasResource(resource) && spec.node(node).isPresent();
       case IncidentSubject.Constraint _ ->
           record.constraints().stream().map(Incidents::subjectOf).anyMatch(subject::equals);
       case IncidentSubject.Cluster _, IncidentSubject.Warning _ -> true;
