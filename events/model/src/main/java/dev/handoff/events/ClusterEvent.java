@@ -169,6 +169,8 @@ public sealed interface ClusterEvent {
   /**
    * A node has sent SIGKILL to a service that did not stop in time.
    *
+   * @param resource the name of the service, or {@link KillReport#REMOVED_SERVICE} if the spec does
+   *     not have it
    * @param reason a description of the time limit that was exceeded, with its spec key and value
    * @param repeated whether the service was already killed on the same node within the last {@link
    *     Incident#RECURRENCE_WINDOW}

@@ -1,5 +1,6 @@
 package dev.handoff.events;
 
+import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.text.PlainText;
 import java.time.Duration;
 
@@ -22,9 +23,21 @@ public record KillReport(String resource, Duration uptime, String reason) {
    */
   public static final int MAX_REASON_LENGTH = 100;
 
+  /** The words that replace the name of a service that is not in the spec. */
+  public static final String REMOVED_SERVICE = "a removed service";
+
   public KillReport {
     resource = PlainText.line(resource, Beat.MAX_LENGTH);
     uptime = Duration.ofSeconds(uptime.toSeconds());
     reason = PlainText.line(reason, MAX_REASON_LENGTH);
+  }
+
+  /**
+   * Returns this report if the spec has the service, and otherwise a copy that names {@link
+   * #REMOVED_SERVICE}. Only the node vouches for any other name, so such a name must not be stored
+   * or sent in an alert.
+   */
+  public KillReport withNameCheckedAgainst(ClusterSpec spec) {
+    return spec.hasResource(resource) ? this : new KillReport(REMOVED_SERVICE, uptime, reason);
   }
 }

@@ -1,10 +1,12 @@
 package dev.handoff.controller;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.ResourceReport;
 import dev.handoff.events.ResourceReport.State;
+import dev.handoff.events.json.Json;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.Service;
 import java.time.Duration;
@@ -38,6 +40,38 @@ class ReportedNamesTest {
 
     assertEquals(1, cluster.events(ClusterEvent.ResourceFailed.class).size());
     assertEquals(Map.of(), cluster.record().node("node-b").failures());
+  }
+
+  @Test
+  void killsOfUnknownServicesCauseOneAlertWithAFixedWording() {
+    TestCluster cluster = TestCluster.serving(withService("httpd"));
+    int before = cluster.notifier.delivered().size();
+
+    cluster.node("node-b").reportsKillOf("invented-1", "invented-2");
+    cluster.schedule();
+
+    assertEquals(
+        List.of("cluster-1: a removed service was killed on node-b"),
+        cluster.notifier.delivered().stream().skip(before).map(m -> m.alert().subject()).toList());
+    assertFalse(Json.write(cluster.record()).contains("invented"));
+  }
+
+  @Test
+  void aKillIsJournaledOnceAlthoughItsServiceIsRemovedAndAddedAgain() {
+    ClusterSpec withProxy =
+        Specs.twoNodes()
+            .resources(Specs.EIP, Specs.service("proxy", Service.Runs.EVERYWHERE))
+            .spec();
+    TestCluster cluster = TestCluster.serving(withProxy);
+    cluster.node("node-b").reportsKillOf("proxy");
+    cluster.advance(1);
+
+    cluster.apply(Specs.twoNodes().resources(Specs.EIP).spec());
+    cluster.schedule();
+    cluster.apply(withProxy);
+    cluster.schedule();
+
+    assertEquals(1, cluster.events(ClusterEvent.ResourceKilled.class).size());
   }
 
   private static ClusterSpec withService(String name) {

@@ -28,6 +28,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** A fake node. At each beat it applies the newest orders. Its reminders are the real ones. */
 final class TestNode {
@@ -326,9 +327,13 @@ final class TestNode {
     changed = true;
   }
 
-  void reportsKillOf(String service) {
+  void reportsKillOf(String... names) {
     String reason = "it did not stop within its stop-timeout of 20s";
-    beacon = beacon.withKills(List.of(new KillReport(service, Duration.ofHours(1), reason)));
+    beacon =
+        beacon.withKills(
+            Stream.of(names)
+                .map(name -> new KillReport(name, Duration.ofHours(1), reason))
+                .toList());
     changed = true;
   }
 

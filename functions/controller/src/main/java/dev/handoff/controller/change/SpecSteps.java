@@ -136,9 +136,7 @@ public final class SpecSteps {
               .node(name)
               .map(NodeSpec::instance)
               .equals(next.node(name).map(NodeSpec::instance));
-      Map<String, NodeRecord.Failures> failures = new TreeMap<>(node.failures());
-      failures.keySet().removeIf(service -> !next.hasResource(service));
-      return node.withFailures(failures)
+      return node.withOnlyResourcesOf(next)
           .withFormerPlans(sameMachine ? plans : plans.withUnknownPlan());
     });
     return kept;

@@ -35,6 +35,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -256,7 +257,10 @@ public final class NodeStatusUpdate {
    * in the node's record, newest first.
    */
   private List<Kill> recordServiceKills(NodeRecord nodeRecord, Beat beat) {
-    List<KillReport> reported = beat.beacon().kills();
+    List<KillReport> reported =
+        beat.beacon().kills().stream()
+            .map(kill -> kill.withNameCheckedAgainst(record.spec()))
+            .toList();
     List<Kill> recent =
         nodeRecord.kills().stream()
             .filter(kill -> now.isBefore(kill.at().plus(Incident.RECURRENCE_WINDOW)))
@@ -264,16 +268,18 @@ public final class NodeStatusUpdate {
     List<Kill> next = new ArrayList<>();
     for (KillReport report : reported) {
       Optional<Kill> seen =
-          nodeRecord.kills().stream().filter(k -> k.report().equals(report)).findAny();
-      next.add(seen.orElse(new Kill(report, now)));
+          nodeRecord.kills().stream().filter(kill -> kill.matches(report)).findAny();
       // Do not journal the killed services that a node lists in its first heartbeat. They were
       // killed in a previous cluster of the same name.
       if (seen.isEmpty() && nodeRecord.lastBeat() != null) {
-        boolean repeated = recent.stream().anyMatch(kill -> kill.isForService(report.resource()));
+        boolean repeated =
+            Stream.concat(recent.stream(), next.stream())
+                .anyMatch(kill -> kill.isForService(report.resource()));
         insertKillBeforeRecoveryEvent(
             new ClusterEvent.ResourceKilled(
                 report.resource(), beat.node(), report.reason(), repeated));
       }
+      next.add(new Kill(report, seen.map(Kill::at).orElse(now)));
     }
     // Remember recently killed services even if the node no longer reports them, so that the
     // failover alert can list them. The node forgets them when it reboots, which may happen before
