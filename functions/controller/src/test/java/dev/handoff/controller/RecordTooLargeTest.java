@@ -12,6 +12,7 @@ import dev.handoff.controller.port.ClusterStore.Reading;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.Hold;
+import dev.handoff.events.ResourceReport;
 import dev.handoff.events.json.Json;
 import dev.handoff.events.spec.Service;
 import java.util.Collections;
@@ -117,6 +118,46 @@ class RecordTooLargeTest {
     assertEquals(before, cluster.notifier.delivered().size());
     cluster.evaluate();
     assertEquals(before + 5, cluster.notifier.delivered().size());
+  }
+
+  @Test
+  void theReportsOfANodeDoNotFillTheRecord() {
+    floodTheOutboxFrom("node-b");
+
+    int waiting = cluster.record().outbox().size();
+    assertTrue(waiting < 60, waiting + " entries wait");
+  }
+
+  @Test
+  void aFailureCountsAlthoughItsNodeHasTooManyReportsWaiting() {
+    floodTheOutboxFrom("node-b");
+
+    assertEquals(1, cluster.record().node("node-b").failures("httpd").count());
+  }
+
+  @Test
+  void theFloodOfOneNodeDoesNotHideTheFailureOfAnother() {
+    floodTheOutboxFrom("node-b");
+
+    cluster.node("node-a").fail("web", "httpd", false);
+    cluster.advance(1);
+
+    assertTrue(
+        cluster.record().outbox().stream()
+            .anyMatch(entry ->
+                entry.details() instanceof ClusterEvent.ResourceFailed failed
+                    && failed.node().equals("node-a")));
+  }
+
+  /** The node's counter rises a hundred times while nothing is delivered, and ends at one. */
+  private void floodTheOutboxFrom(String node) {
+    cluster.journal.outage("throttled");
+    for (int i = 0; i < 200; i++) {
+      cluster
+          .node(node)
+          .reports(ResourceReport.basic("httpd", ResourceReport.State.STOPPED, i % 2, null));
+      cluster.advance(1);
+    }
   }
 
   private void failing(int times) {

@@ -50,6 +50,13 @@ public final class NodeStatusUpdate {
    */
   private static final int MAX_EVENTS = 100;
 
+  /**
+   * The number of undelivered events from one node's reports at which its further reports are no
+   * longer journaled. A node can report faster than alerts are sent, and would otherwise fill the
+   * record, which prevents failovers. The reports still count for placement.
+   */
+  private static final int MAX_WAITING_REPORTS = 50;
+
   private final ClusterRecord record;
   private final Instant now;
   private final Set<String> rebootedNodes = new HashSet<>();
@@ -81,7 +88,9 @@ public final class NodeStatusUpdate {
       next = next.withFirstStartSince(now);
     }
     for (ClusterEvent event : update.events) {
-      next = isExpectedDuringPoolChange(record, event) ? next : next.withEvent(now, event);
+      if (!isExpectedDuringPoolChange(record, event) && !hasTooManyWaitingReports(record, event)) {
+        next = next.withEvent(now, event);
+      }
     }
     return record.members().isEmpty() ? next : recordPoolMemberNotices(next, liveness, now);
   }
@@ -99,6 +108,32 @@ public final class NodeStatusUpdate {
       case ClusterEvent.ResourceRecovered recovered ->
           record.isIdleWhileJoiningOrLeaving(recovered.node());
       default -> false;
+    };
+  }
+
+  /**
+   * Returns whether an event comes from a node that has {@link #MAX_WAITING_REPORTS} events in the
+   * outbox. Alerts that the topic has refused do not count, because they may wait for days, and
+   * have their own limit.
+   */
+  private static boolean hasTooManyWaitingReports(ClusterRecord record, ClusterEvent event) {
+    String node = reportingNode(event);
+    return node != null
+        && record.outbox().stream()
+                .filter(entry -> !entry.isRefused() && node.equals(reportingNode(entry.details())))
+                .count()
+            >= MAX_WAITING_REPORTS;
+  }
+
+  /** Returns the node whose heartbeat alone causes an event, or null for any other event. */
+  private static @Nullable String reportingNode(ClusterEvent event) {
+    return switch (event) {
+      case ClusterEvent.ResourceFailed failed -> failed.node();
+      case ClusterEvent.ResourceRecovered recovered -> recovered.node();
+      case ClusterEvent.ResourceKilled killed -> killed.node();
+      case ClusterEvent.NodeReturned returned -> returned.node();
+      case ClusterEvent.NodeShutDown shutDown -> shutDown.node();
+      default -> null;
     };
   }
 
