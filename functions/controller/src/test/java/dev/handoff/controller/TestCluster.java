@@ -94,6 +94,17 @@ final class TestCluster {
     return new Operator(ports).run(spec.cluster(), command);
   }
 
+  /** Commits events whose alerts are not sent yet, and returns the ids of the whole outbox. */
+  List<String> owe(List<? extends ClusterEvent> events) {
+    Reading.Found found = (Reading.Found) store.read(spec.cluster());
+    ClusterRecord next = found.record();
+    for (ClusterEvent event : events) {
+      next = next.withEvent(clock.now(), event);
+    }
+    store.commit(spec.cluster(), found.version(), next);
+    return next.outbox().stream().map(JournalEntry::id).toList();
+  }
+
   /** What an operator who asks why is told. */
   PlacementExplanation explain(String groupOrResource) {
     Evidence evidence =

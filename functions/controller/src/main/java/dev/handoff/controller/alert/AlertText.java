@@ -88,11 +88,17 @@ final class AlertText {
     }
     text.lines.replaceAll(line -> completeCommands(line, entry.cluster()));
     text.lines.add("");
-    text.lines.add("manual:   " + PagedEntry.manualCommandFor(entry.details()));
-    text.lines.add("cluster:  " + entry.cluster());
-    text.lines.add("when:     " + Phrases.formatDateTime(entry.at()));
-    text.lines.add("alert:    " + entry.id());
+    text.lines.addAll(formatFooter(entry));
     return String.join("\n", text.lines) + "\n";
+  }
+
+  /** Returns the last lines of every alert, which identify it and name its runbook entry. */
+  static List<String> formatFooter(JournalEntry entry) {
+    return List.of(
+        "manual:   " + PagedEntry.manualCommandFor(entry.details()),
+        "cluster:  " + entry.cluster(),
+        "when:     " + Phrases.formatDateTime(entry.at()),
+        "alert:    " + entry.id());
   }
 
   private void appendParagraph(String content) {

@@ -7,7 +7,10 @@ import dev.handoff.controller.port.Notifier.Delivery;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.controller.serving.Serving;
 import dev.handoff.events.Alert;
+import dev.handoff.events.Beat;
 import dev.handoff.events.JournalEntry;
+import dev.handoff.events.text.PlainText;
+import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
@@ -160,10 +163,7 @@ final class OutboxRelay {
     if (unansweredCalls >= MAX_UNANSWERED_CALLS || !hasTimeLeft.getAsBoolean()) {
       return outboxSize > MAX_OUTBOX_SIZE_IF_FAILED;
     }
-    Serving serving = servingStatus(record);
-    Alert alert =
-        Alerts.of(entry, record, serving.statusByGroup(), serving::takeover).orElseThrow();
-    return switch (ports.notifier().send(topic, alert)) {
+    return switch (ports.notifier().send(topic, buildAlert(record, entry))) {
       case Delivery.Delivered _ -> true;
       case Delivery.Failed failed -> {
         unansweredCalls++;
@@ -179,5 +179,26 @@ final class OutboxRelay {
         yield isLastAttempt || outboxSize > MAX_OUTBOX_SIZE_IF_REFUSED;
       }
     };
+  }
+
+  /**
+   * Returns an entry's alert, in a simpler form if the full one cannot be built. An entry stays in
+   * the outbox until it is sent, so an exception here would block all later alerts.
+   */
+  private Alert buildAlert(ClusterRecord record, JournalEntry entry) {
+    try {
+      Serving serving = servingStatus(record);
+      return Alerts.of(entry, record, serving.statusByGroup(), serving::takeover).orElseThrow();
+    } catch (RuntimeException e) {
+      String place =
+          Arrays.stream(e.getStackTrace())
+              .filter(frame -> frame.getClassName().startsWith("dev.handoff."))
+              .map(frame -> " at " + frame)
+              .findFirst()
+              .orElse("");
+      String error = PlainText.line(e.toString(), Beat.MAX_LENGTH) + place;
+      problems.add("alert " + entry.id() + " is incomplete: " + error);
+      return Alerts.simplified(entry, error);
+    }
   }
 }

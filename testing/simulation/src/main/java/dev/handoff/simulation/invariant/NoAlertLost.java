@@ -96,6 +96,9 @@ final class NoAlertLost implements Invariant {
     if (before != null && !before.equals(content)) {
       violations.report("alert " + alert.id() + " means two things: " + before + content);
     }
+    if (alert.text().contains(Alerts.SIMPLIFIED_NOTICE)) {
+      violations.report("alert " + alert.id() + " could not be built: " + alert.text());
+    }
     settle(alert);
   }
 

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.handoff.controller.alert.Alerts;
 import dev.handoff.events.Alert;
 import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.JournalEntry;
@@ -64,6 +65,16 @@ class NoAlertLostTest {
     assertEquals(
         List.of("entry " + entry.id() + " in the journal is not what was committed"),
         cluster.broken());
+  }
+
+  @Test
+  void aSimplifiedAlertIsReported() {
+    Alert alert = Alerts.simplified(entry, "a bug");
+
+    cluster.see(new Fact.Received("shop", alert));
+
+    assertEquals(
+        List.of("alert " + entry.id() + " could not be built: " + alert.text()), cluster.broken());
   }
 
   @Test
