@@ -282,10 +282,10 @@ controller/evaluation/EvaluationRun:
     becomes: "cloud.executeDecision(record, next, decision);\n    boolean needsCommit = changed &&"
 controller/evaluation/OutboxRelay:
   - name: strikes alerts that nobody got
-    was: "&& trySendAlert(record, entry, outboxSize, hasTimeLeft)) {"
-    becomes: "&& (trySendAlert(record, entry, outboxSize, hasTimeLeft) || true)) {"
+    was: "else if (trySendAlert(topic, record, entry)) {"
+    becomes: "else if (trySendAlert(topic, record, entry) || true) {"
   - name: takes a failed delivery for one that came through
-    was: "problems.add(\"alert \" + entry.id() + \": \" + failed.detail());\n        yield outboxSize > MAX_OUTBOX_SIZE_IF_FAILED;"
+    was: "problems.add(\"alert \" + entry.id() + \": \" + failed.detail());\n        yield false;"
     becomes: "problems.add(\"alert \" + entry.id() + \": \" + failed.detail());\n        yield true;"
   - name: sends mail although the journal has nothing of it
     was: "attemptedIds.add(entry.id()));\n      return false;"

@@ -35,35 +35,44 @@ public final class Evaluation {
 
   /**
    * Runs one evaluation of a cluster. It takes at most {@link EvaluationRun#TIME_BUDGET} with the
-   * extensions described there, plus the time of the calls in progress.
+   * extensions described there, plus the time of the calls in progress, and up to a minute to send
+   * a burst of alerts.
    */
   public Outcome run(String cluster, Trigger trigger) {
     long startNanos = ports.time().nanos();
     List<String> problems = new ArrayList<>();
     Trigger roundTrigger = trigger == Trigger.FIRST_BEAT ? Trigger.BEAT : trigger;
-    Outcome outcome =
-        runRoundsUntilDone(
-            cluster,
-            new EvaluationRun(ports, plans, cluster, roundTrigger, startNanos, problems, null));
+    EvaluationRun run =
+        new EvaluationRun(ports, plans, cluster, roundTrigger, startNanos, problems, null);
+    Outcome outcome = runRoundsUntilDone(cluster, run);
     if (outcome instanceof Outcome.NoCluster && isRecordUnexpectedlyMissing(cluster, trigger)) {
       return new Outcome.RecordMissing(cluster);
     }
-    if (!(outcome instanceof Outcome.Evaluated evaluated)
-        || evaluated.decision() == null
-        || evaluated.record().isRestoredFromBackup()
-        || evaluated.record().spec().pools().isEmpty()) {
-      return outcome;
-    }
-    // Update the pools last, so that no failover has to wait for the listing of their instances.
-    // That listing can fail while a zone is down.
-    PoolUpkeep pools = new PoolUpkeep(ports, evaluated.decision(), problems);
-    return pools.run(trigger)
-        ? runRoundsUntilDone(
-            cluster,
+    if (outcome instanceof Outcome.Evaluated evaluated
+        && evaluated.decision() != null
+        && !evaluated.record().isRestoredFromBackup()
+        && !evaluated.record().spec().pools().isEmpty()) {
+      // Update the pools after the groups, so that no failover has to wait for the listing of their
+      // instances. That listing can fail while a zone is down.
+      PoolUpkeep pools = new PoolUpkeep(ports, evaluated.decision(), problems);
+      if (pools.run(trigger)) {
+        run =
             new EvaluationRun(
-                ports, plans, cluster, roundTrigger, startNanos, problems, pools.listedInstances()))
-        : new Outcome.Evaluated(
-            evaluated.record(), evaluated.decision(), problems, evaluated.serving());
+                ports, plans, cluster, roundTrigger, startNanos, problems, pools.listedInstances());
+        outcome = runRoundsUntilDone(cluster, run);
+      } else {
+        outcome =
+            new Outcome.Evaluated(
+                evaluated.record(), evaluated.decision(), problems, evaluated.serving());
+      }
+    }
+    // Send deferred alerts in further rounds, so that they report the current state, and a failure
+    // in the meantime is still handled.
+    long doneNanos = ports.time().nanos();
+    while (run.waitForDeferredAlerts(outcome, doneNanos)) {
+      outcome = runRoundsUntilDone(cluster, run);
+    }
+    return outcome;
   }
 
   /**

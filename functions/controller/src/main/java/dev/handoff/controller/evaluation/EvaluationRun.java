@@ -1,6 +1,7 @@
 package dev.handoff.controller.evaluation;
 
 import dev.handoff.controller.Controller;
+import dev.handoff.controller.alert.Alerts;
 import dev.handoff.controller.decision.Decision;
 import dev.handoff.controller.decision.Snapshot;
 import dev.handoff.controller.liveness.Evidence;
@@ -18,6 +19,7 @@ import dev.handoff.controller.warning.Warnings;
 import dev.handoff.events.Beat;
 import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.Hold;
+import dev.handoff.events.JournalEntry;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.HashMap;
@@ -78,6 +80,12 @@ public final class EvaluationRun {
    * conflicts is not enough, because each retry may wait for a slow cloud and then conflict again.
    */
   private static final Duration MAX_TIME_FOR_CONFLICTS = Duration.ofMinutes(1);
+
+  /**
+   * How long an evaluation goes on for the sake of deferred alerts. This is enough for the pages of
+   * about 300 groups.
+   */
+  private static final Duration MAX_TIME_FOR_DEFERRED_ALERTS = Duration.ofMinutes(1);
 
   /**
    * The maximum number of rounds in one evaluation. A handover takes about five, so reaching this
@@ -229,6 +237,47 @@ public final class EvaluationRun {
     return shouldDeferOutboxDelivery(current)
         ? outboxFlush.buildOutcome(current, decision)
         : outboxFlush.finish(current, version, decision);
+  }
+
+  /**
+   * Returns whether more rounds must follow to send the alerts that {@link AlertPace} has deferred,
+   * and pauses first if so.
+   *
+   * <p>An evaluation that a heartbeat or a command has triggered normally ends instead, because a
+   * pause would hold up the heartbeats of all clusters, or the reply. The nodes then trigger
+   * further evaluations while alerts are pending. It waits only if the nodes will not do so, and
+   * only for a critical alert or the end of the cluster.
+   *
+   * @param sinceNanos when the evaluation finished its other work, in monotonic nanoseconds
+   */
+  boolean waitForDeferredAlerts(Outcome outcome, long sinceNanos) {
+    List<JournalEntry> deferred = relay.deferredEntries();
+    if (deferred.isEmpty()
+        || ports.time().nanos() - sinceNanos >= MAX_TIME_FOR_DEFERRED_ALERTS.toNanos()) {
+      return false;
+    }
+    boolean hasCritical = deferred.stream().anyMatch(Alerts::isCritical);
+    boolean mustWait =
+        switch (outcome) {
+          case Outcome.Evaluated evaluated ->
+              trigger == Trigger.SCHEDULE
+                  || evaluated.record().isDestroyed()
+                  || (hasCritical && !doesAnyNodeReadOrders(evaluated));
+          case Outcome.TooLarge _ -> trigger == Trigger.SCHEDULE || hasCritical;
+          default -> false;
+        };
+    if (mustWait) {
+      ports.time().pause(AlertPace.WINDOW);
+      cloud.forgetStaleResultsAfterPause();
+    }
+    return mustWait;
+  }
+
+  private static boolean doesAnyNodeReadOrders(Outcome.Evaluated evaluated) {
+    Decision decision = evaluated.decision();
+    return decision != null
+        && !decision.liveness().noneAlive()
+        && !evaluated.record().isRestoredFromBackup();
   }
 
   private Map<String, NodeReading> readBeats(ClusterRecord record) {

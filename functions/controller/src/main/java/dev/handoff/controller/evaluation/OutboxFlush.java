@@ -160,11 +160,13 @@ public final class OutboxFlush {
       return found;
     }
     long startNanos = ports.time().nanos();
-    Reading.Found claimed = relay.hasAlertsToSend(record) ? claimOutbox(found) : found;
+    int sendable = relay.countSendableAlerts(record);
+    Reading.Found claimed = sendable > 0 ? claimOutbox(found) : found;
     if (claimed == null) {
       return found;
     }
-    relay.sendAlerts(record, () -> ports.time().nanos() - startNanos < SEND_WINDOW.toNanos());
+    relay.sendAlerts(
+        record, sendable, () -> ports.time().nanos() - startNanos < SEND_WINDOW.toNanos());
     return removeDeliveredAndReleaseClaim(claimed);
   }
 
@@ -215,9 +217,8 @@ public final class OutboxFlush {
     for (int attempt = 0; attempt <= MAX_RELEASE_CONFLICTS; attempt++) {
       ClusterRecord record = stored.record();
       ClusterRecord cleared =
-          (isClaimedByOtherEvaluation(record) ? record : record.withOutboxClaimedAt(null))
-              .withoutDelivered(relay.deliveredIds())
-              .withRefusedEntries(relay.refusedIds());
+          relay.recordProgress(
+              isClaimedByOtherEvaluation(record) ? record : record.withOutboxClaimedAt(null));
       if (cleared.equals(record)) {
         return stored;
       }

@@ -10,6 +10,7 @@ import dev.handoff.events.Alert;
 import dev.handoff.events.Beat;
 import dev.handoff.events.JournalEntry;
 import dev.handoff.events.text.PlainText;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
@@ -50,6 +51,9 @@ final class OutboxRelay {
   private final Set<String> deliveredIds = new HashSet<>();
   private final Set<String> refusedIds = new HashSet<>();
 
+  /** The ids of the entries whose alerts were not sent because the topic was slow or silent. */
+  private final Set<String> failedIds = new HashSet<>();
+
   /**
    * The ids of the entries that this evaluation has tried to deliver. Each entry gets only one
    * attempt per evaluation, so that retries do not delay more urgent work.
@@ -58,6 +62,11 @@ final class OutboxRelay {
 
   /** The number of calls to the notification topic that got no answer in this evaluation. */
   private int unansweredCalls;
+
+  private final AlertPace pace = new AlertPace();
+
+  /** The entries whose alerts were over the {@linkplain AlertPace limit} at the last delivery. */
+  private final List<JournalEntry> deferredEntries = new ArrayList<>();
 
   private @Nullable Snapshot latestSnapshot;
 
@@ -74,9 +83,24 @@ final class OutboxRelay {
     return deliveredIds;
   }
 
-  /** Returns the ids of the entries whose alert the topic has refused in this evaluation. */
-  Set<String> refusedIds() {
-    return refusedIds;
+  List<JournalEntry> deferredEntries() {
+    return deferredEntries;
+  }
+
+  /**
+   * Returns the record without the entries that this evaluation has delivered, and with what the
+   * next evaluation needs to know to deliver the others.
+   */
+  ClusterRecord recordProgress(ClusterRecord record) {
+    ClusterRecord next = record.withoutDelivered(deliveredIds).withRefusedEntries(refusedIds);
+    String journaledUpTo =
+        next.outbox().stream()
+            .map(JournalEntry::id)
+            .takeWhile(journaledIds::contains)
+            .reduce((_, later) -> later)
+            .orElse(null);
+    return next.withAlerting(
+        pace.applyTo(next.alerting(), ports.time().now()).withJournaledUpTo(journaledUpTo));
   }
 
   /**
@@ -101,6 +125,13 @@ final class OutboxRelay {
    * every entry.
    */
   boolean appendOutboxToJournal(ClusterRecord record) {
+    // Do not append the entries again that only wait for their alerts. Each costs a call to the
+    // store, which would hold up the evaluations of a failover.
+    List<String> ids = record.outbox().stream().map(JournalEntry::id).toList();
+    String journaledUpTo = record.alerting().journaledUpTo();
+    if (journaledUpTo != null) {
+      journaledIds.addAll(ids.subList(0, ids.indexOf(journaledUpTo) + 1));
+    }
     List<JournalEntry> missing =
         record.outbox().stream()
             .filter(entry -> !entry.isRefused() && !journaledIds.contains(entry.id()))
@@ -122,24 +153,68 @@ final class OutboxRelay {
     return true;
   }
 
-  /** Returns whether the outbox has an alert that this evaluation has not tried to send yet. */
-  boolean hasAlertsToSend(ClusterRecord record) {
-    return record.outbox().stream()
-        .anyMatch(entry -> !attemptedIds.contains(entry.id()) && requiresAlert(entry, record));
+  /**
+   * Returns how many alerts of the outbox this evaluation may send now. Alerts that it has already
+   * tried do not count.
+   */
+  int countSendableAlerts(ClusterRecord record) {
+    long waiting =
+        record.outbox().stream()
+            .filter(entry -> !attemptedIds.contains(entry.id()) && requiresAlert(entry, record))
+            .count();
+    return (int) Math.min(waiting, pace.allowance(record.alerting(), ports.time().now()));
   }
 
   /**
    * Sends the alerts for the entries of the outbox, which must already be in the journal.
    *
+   * @param allowance how many alerts may be delivered. Any others are deferred
    * @param hasTimeLeft checked before each alert. If it returns false, the alert is left to a later
    *     evaluation
    */
-  void sendAlerts(ClusterRecord record, BooleanSupplier hasTimeLeft) {
-    int outboxSize = record.outbox().size();
-    for (JournalEntry entry : record.outbox()) {
-      if (attemptedIds.add(entry.id()) && trySendAlert(record, entry, outboxSize, hasTimeLeft)) {
+  void sendAlerts(ClusterRecord record, int allowance, BooleanSupplier hasTimeLeft) {
+    String topic = record.spec().topic();
+    deferredEntries.clear();
+    int sent = 0;
+    for (JournalEntry entry : AlertPace.inSendingOrder(record.outbox())) {
+      if (!attemptedIds.add(entry.id())) {
+        continue;
+      }
+      if (topic == null || !requiresAlert(entry, record)) {
         deliveredIds.add(entry.id());
-        outboxSize--;
+      } else if (unansweredCalls >= MAX_UNANSWERED_CALLS || !hasTimeLeft.getAsBoolean()) {
+        failedIds.add(entry.id());
+      } else if (sent >= allowance) {
+        attemptedIds.remove(entry.id());
+        deferredEntries.add(entry);
+      } else if (trySendAlert(topic, record, entry)) {
+        deliveredIds.add(entry.id());
+        pace.recordSend(record.alerting(), ports.time().now());
+        sent++;
+      }
+    }
+    dropUndeliverableAlerts(record);
+  }
+
+  /**
+   * Drops the oldest alerts that the topic did not take, if too many entries wait. An alert that
+   * was only deferred is never dropped.
+   */
+  private void dropUndeliverableAlerts(ClusterRecord record) {
+    List<String> waiting =
+        record.outbox().stream()
+            .map(JournalEntry::id)
+            .filter(id -> !deliveredIds.contains(id))
+            .toList();
+    int size = waiting.size();
+    for (String id : waiting) {
+      // Drop a refused alert if the cluster is destroyed, because no evaluation will retry the
+      // alert after the record is removed.
+      if (refusedIds.contains(id)
+          ? record.isDestroyed() || size > MAX_OUTBOX_SIZE_IF_REFUSED
+          : failedIds.contains(id) && size > MAX_OUTBOX_SIZE_IF_FAILED) {
+        deliveredIds.add(id);
+        size--;
       }
     }
   }
@@ -150,33 +225,20 @@ final class OutboxRelay {
         && !Alerts.isSuperseded(entry, record.outbox());
   }
 
-  /**
-   * Sends an entry's alert if it needs one, and returns whether the entry may be removed from the
-   * outbox.
-   */
-  private boolean trySendAlert(
-      ClusterRecord record, JournalEntry entry, int outboxSize, BooleanSupplier hasTimeLeft) {
-    String topic = record.spec().topic();
-    if (topic == null || !requiresAlert(entry, record)) {
-      return true;
-    }
-    if (unansweredCalls >= MAX_UNANSWERED_CALLS || !hasTimeLeft.getAsBoolean()) {
-      return outboxSize > MAX_OUTBOX_SIZE_IF_FAILED;
-    }
+  /** Sends an entry's alert, and returns whether the topic has accepted it. */
+  private boolean trySendAlert(String topic, ClusterRecord record, JournalEntry entry) {
     return switch (ports.notifier().send(topic, buildAlert(record, entry))) {
       case Delivery.Delivered _ -> true;
       case Delivery.Failed failed -> {
         unansweredCalls++;
+        failedIds.add(entry.id());
         problems.add("alert " + entry.id() + ": " + failed.detail());
-        yield outboxSize > MAX_OUTBOX_SIZE_IF_FAILED;
+        yield false;
       }
       case Delivery.Refused refusal -> {
         refusedIds.add(entry.id());
         problems.add("alert " + entry.id() + " refused: " + refusal.detail());
-        // Drop a refused alert if the cluster is destroyed, because no evaluation will retry the
-        // alert after the record is removed.
-        boolean isLastAttempt = record.deletion() != null && record.deletion().done();
-        yield isLastAttempt || outboxSize > MAX_OUTBOX_SIZE_IF_REFUSED;
+        yield false;
       }
     };
   }

@@ -22,6 +22,10 @@ import org.jspecify.annotations.Nullable;
  * @param pages the critical warnings that have been sent and not yet resolved
  * @param latestApply the latest change of the spec, or null if the spec has not changed since the
  *     cluster was created
+ * @param recentSends when the latest alerts were sent. The next evaluation needs these times to
+ *     keep to the limit of alerts per second
+ * @param journaledUpTo the id of the last entry of the outbox that is known to be in the journal,
+ *     or null if there is none. That entry and the ones before it only wait for their alerts
  */
 @RecordBuilder
 public record Alerting(
@@ -32,7 +36,9 @@ public record Alerting(
     List<ActiveWarning> warnings,
     List<Episodes> episodes,
     List<Page> pages,
-    @Nullable LatestApply latestApply)
+    @Nullable LatestApply latestApply,
+    List<Instant> recentSends,
+    @Nullable String journaledUpTo)
     implements AlertingBuilder.With {
 
   public Alerting {
@@ -41,6 +47,7 @@ public record Alerting(
     warnings = List.copyOf(warnings);
     episodes = List.copyOf(episodes);
     pages = List.copyOf(pages);
+    recentSends = List.copyOf(recentSends);
   }
 
   Alerting withNextEntryAtLeast(long entryNumber) {

@@ -123,7 +123,9 @@ public record ClusterRecord(
         UnprovenServices.NONE,
         null,
         null,
-        new Alerting(nextEntry, outbox, null, List.of(), List.of(), List.of(), List.of(), null),
+        new Alerting(
+            nextEntry, outbox, null, List.of(), List.of(), List.of(), List.of(), null, List.of(),
+            null),
         ObservationCache.NONE);
   }
 
@@ -432,7 +434,9 @@ public record ClusterRecord(
             warnings(),
             alerting.episodes(),
             alerting.pages(),
-            apply == null ? alerting.latestApply() : apply));
+            apply == null ? alerting.latestApply() : apply,
+            alerting.recentSends(),
+            alerting.journaledUpTo()));
   }
 
   /** Returns the open incident with this subject; see {@link Incidents}. */
