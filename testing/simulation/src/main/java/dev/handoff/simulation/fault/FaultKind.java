@@ -17,7 +17,7 @@ public enum FaultKind {
   NODE_CLOCK_DRIFT("has a monotonic clock that runs too fast or too slow"),
   GARBLED_BEAT("writes a malformed beat, or one with another node's name"),
 
-  EXTREME_BEAT("writes a well-formed beat with extreme numbers"),
+  EXTREME_BEAT("writes a well-formed beat with extreme numbers or false names"),
   FALSE_REPORT("writes a beat that reports its healthy peers as lost"),
   PLAN_REFUSED("refuses every new plan"),
   // The network of a node.

@@ -2,14 +2,20 @@ package dev.handoff.simulation.node;
 
 import dev.handoff.events.Beat;
 import dev.handoff.events.GroupReport;
+import dev.handoff.events.KillReport;
 import dev.handoff.events.MissedBeat;
+import dev.handoff.events.OnFailAction;
 import dev.handoff.events.ResourceReport;
 import dev.handoff.events.link.BeatId;
 import dev.handoff.events.link.LinkReport;
+import dev.handoff.events.spec.ClusterSpec;
+import dev.handoff.events.spec.GroupSpec;
+import dev.handoff.events.spec.Monitor.OnFail;
 import dev.handoff.simulation.world.SeededRandom;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Well-formed beats that another process writes with a node's credentials. */
@@ -57,6 +63,43 @@ final class FalseBeats {
         .groups(groups)
         .resources(resources)
         .build();
+  }
+
+  /**
+   * Returns a beat that also reports a failure, a kill and a group's progress under a name that
+   * means something else in the spec, or nothing.
+   */
+  static Beat withFalseName(Beat beat, ClusterSpec spec, SeededRandom random) {
+    String name =
+        random.pick(
+            Stream.concat(
+                    Stream.of("invented", beat.node()), spec.groups().stream().map(GroupSpec::name))
+                .filter(each -> beat.resource(each).isEmpty() && !spec.hasResource(each))
+                .toList());
+    ResourceReport failure =
+        new ResourceReport(
+            name,
+            random.pick(List.of(ResourceReport.State.values())),
+            1,
+            null,
+            new OnFailAction(random.pick(List.of(OnFail.BLOCK, OnFail.STOP, OnFail.STANDBY)), 1),
+            null,
+            null,
+            null,
+            false,
+            null,
+            null);
+    KillReport kill = new KillReport(name, beat.uptime(), "no reason");
+    GroupReport progress = new GroupReport("invented", 1, GroupReport.Progress.ACTIVE);
+    return beat.toBuilder()
+        .resources(append(beat.resources(), failure))
+        .groups(append(beat.groups(), progress))
+        .beacon(beat.beacon().withKills(append(beat.beacon().kills(), kill)))
+        .build();
+  }
+
+  private static <T> List<T> append(List<T> list, T last) {
+    return Stream.concat(list.stream(), Stream.of(last)).toList();
   }
 
   /**

@@ -206,11 +206,14 @@ public final class NodeFaultInjector {
   private void writeExtremeBeat(Fault fault) {
     forgeable()
         .ifPresent(real -> {
-          Beat beat = FalseBeats.extreme(real, new SeededRandom(fault.choice()));
+          SeededRandom random = new SeededRandom(fault.choice());
+          Beat beat = FalseBeats.extreme(real, random);
           if (!beat.resources().equals(real.resources())) {
             machine.truth().reportsFalseFailures();
           }
-          machine.link().forge(beat);
+          machine
+              .link()
+              .forge(random.chance(0.5) ? beat : FalseBeats.withFalseName(beat, spec, random));
         });
   }
 

@@ -80,6 +80,19 @@ final class KilledServiceTest extends ScriptedCluster {
   }
 
   @Test
+  void forgedHeartbeatsCannotNameAKilledService() {
+    start(PAIR);
+    for (int choice = 0; choice < 12; choice++) {
+      begin("b", FaultKind.EXTREME_BEAT, choice);
+      pass(Duration.ofSeconds(20));
+    }
+
+    assertEquals(
+        List.of("a removed service was killed on b: no reason"),
+        journaledKills().stream().distinct().toList());
+  }
+
+  @Test
   void repeatedKillsOnABackupAreJournaledButMailedOnce() {
     apply(boot(PAIR.replace("5s}", "5s, runs: everywhere, migration-threshold: 1}")));
     pass(Duration.ofMinutes(2));
