@@ -81,13 +81,18 @@ public sealed interface OperatorCommand {
    * @param group the name of the group, or of one of its resources
    * @param lifetime the time after which the move expires, or null for {@link #DEFAULT_LIFETIME}
    * @param drill true if {@code handoff drill} sent the command, and null otherwise
+   * @param agreed whether the operator accepts that the move stops another group
    */
   record Move(
-      String group, @Nullable String node, @Nullable Lifetime lifetime, @Nullable Boolean drill)
+      String group,
+      @Nullable String node,
+      @Nullable Lifetime lifetime,
+      @Nullable Boolean drill,
+      @OmittedIfFalse boolean agreed)
       implements OperatorCommand {
-    /** Returns a move that is not part of a drill. */
+    /** Returns a move that is not part of a drill, without consent to stop another group. */
     public static Move ordinary(String group, @Nullable String node, @Nullable Lifetime lifetime) {
-      return new Move(group, node, lifetime, null);
+      return new Move(group, node, lifetime, null, false);
     }
   }
 
@@ -147,18 +152,21 @@ public sealed interface OperatorCommand {
   record Destroy(@Nullable DeletionPolicy addresses) implements OperatorCommand {}
 
   /**
-   * Returns a copy of a {@code standby} or {@code ban} command that accepts possible downtime, as
-   * with {@code --yes}. Returns any other command unchanged.
+   * Returns a copy of a {@code move}, {@code standby} or {@code ban} command that accepts possible
+   * downtime, as with {@code --yes}. Returns any other command unchanged.
    */
   default OperatorCommand withConsent() {
     return switch (this) {
+      case Move c -> new Move(c.group(), c.node(), c.lifetime(), c.drill(), true);
       case Standby c -> new Standby(c.node(), true);
       case Ban c -> new Ban(c.group(), c.node(), c.lifetime(), true);
       default -> this;
     };
   }
 
-  /** Returns whether this is a {@code standby} or {@code ban} without {@code --yes}. */
+  /**
+   * Returns whether this is a {@code move}, {@code standby} or {@code ban} without {@code --yes}.
+   */
   default boolean lacksConsent() {
     return !equals(withConsent());
   }

@@ -18,7 +18,7 @@ class AlertContextTest {
 
   @Test
   void aDrillIsCalledADrillAndNamesItsAuthor() {
-    asAlice(new OperatorCommand.Move("web", "node-b", null, true));
+    asAlice(new OperatorCommand.Move("web", "node-b", null, true, false));
 
     assertTrue(last().subject().endsWith("(drill by alice)"), last().subject());
   }

@@ -1,8 +1,10 @@
 package dev.handoff.controller;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.handoff.controller.evaluation.Operator;
 import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.Notice;
 import dev.handoff.events.OperatorCommand;
@@ -14,9 +16,12 @@ import dev.handoff.events.spec.Score;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.NullSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A voluntary move of the group web stops no other group that serves. */
 class FollowerTest {
@@ -157,15 +162,58 @@ class FollowerTest {
   }
 
   @Test
-  void anOperatorMovesTheGroupAndIsToldThatItsFollowerStops() {
+  void anOperatorWhoAgreesMovesTheGroupAndIsToldThatItsFollowerStops() {
     TestCluster cluster = relayFollowingOnOneNode(POOL);
 
-    String reply = cluster.operate(OperatorCommand.Move.ordinary("web", null, null)).toString();
+    String reply = cluster.operate(OperatorCommand.Move.ordinary("web", null, null).withConsent()).toString();
     cluster.advance(8);
 
     assertTrue(reply.contains("no node may run relay"), reply);
     assertTrue(
         cluster.events(ClusterEvent.OwnerChanged.class).stream()
             .anyMatch(change -> change.to().equals("i-2")));
+  }
+
+  @ParameterizedTest
+  @NullSource
+  @ValueSource(strings = "i-2")
+  void aMoveThatStopsAFollowerNeedsConsent(@Nullable String target) {
+    TestCluster cluster = bannedRelayWithoutInfluence();
+
+    String why = refusal(cluster, OperatorCommand.Move.ordinary("web", target, null));
+
+    assertTrue(why.matches("nothing was changed: relay STOPS.*add --yes to do it"), why);
+    assertEquals("relay=i-1 web=i-1", owners(cluster));
+  }
+
+  @Test
+  void aMoveNeedsConsentWhileADrainWaitsForTheFollower() {
+    TestCluster cluster = relayFollowingOnOneNode(POOL);
+    cluster.node("i-1").notice(Notice.REBALANCE);
+    cluster.advance(8);
+
+    String why = refusal(cluster, OperatorCommand.Move.ordinary("web", null, null));
+
+    assertTrue(why.contains("relay STOPS"), why);
+  }
+
+  @Test
+  void aDrillThatStopsAFollowerIsRefusedAndNamesTheMove() {
+    TestCluster cluster = bannedRelayWithoutInfluence();
+
+    String why = refusal(cluster, new OperatorCommand.Move("web", "i-2", null, true, false));
+
+    assertTrue(why.endsWith("but 'handoff move web i-2 --yes' does it"), why);
+  }
+
+  private static TestCluster bannedRelayWithoutInfluence() {
+    var follows = new Constraint.Colocation("relay", "web", Score.INFINITY, false);
+    TestCluster cluster = TestCluster.serving(spec(POOL, List.of("relay"), follows));
+    cluster.operate(TestRecords.ban("relay", "i-2", null));
+    return cluster;
+  }
+
+  private static String refusal(TestCluster cluster, OperatorCommand command) {
+    return assertInstanceOf(Operator.Reply.Refused.class, cluster.operate(command)).why();
   }
 }

@@ -259,7 +259,7 @@ public final class Drill {
   private ClusterEvent.OwnerChanged moveAndWait(
       String group, String targetNode, Lifetime moveLifetime, long previousEpoch, Duration timeout)
       throws ClusterClientException {
-    var move = new OperatorCommand.Move(group, targetNode, moveLifetime, true);
+    var move = new OperatorCommand.Move(group, targetNode, moveLifetime, true, false);
     client.operate(move);
     long deadlineNanos = time.nanos() + timeout.toNanos();
     new MoveProgress(client, move, phaseListener).await(time, timeout);

@@ -55,7 +55,7 @@ class DrillTest {
     assertEquals("b", changed.to());
     assertTrue(
         cluster.commands.getFirst()
-                instanceof OperatorCommand.Move(String group, String to, var lifetime, _)
+                instanceof OperatorCommand.Move(String group, String to, var lifetime, _, _)
             && group.equals("web")
             && "b".equals(to)
             && lifetime != null);
@@ -92,7 +92,7 @@ class DrillTest {
     drill.moveBack(exercise, there, WITHIN);
 
     assertEquals(
-        new OperatorCommand.Move("web", "a", Lifetime.of(Duration.ofMinutes(15)), true),
+        new OperatorCommand.Move("web", "a", Lifetime.of(Duration.ofMinutes(15)), true, false),
         cluster.commands.getLast());
   }
 
@@ -104,7 +104,8 @@ class DrillTest {
     drill.moveBack(exercise, drill.move(exercise, WITHIN), WITHIN);
 
     assertEquals(
-        new OperatorCommand.Move("web", "a", Lifetime.FOREVER, true), cluster.commands.getLast());
+        new OperatorCommand.Move("web", "a", Lifetime.FOREVER, true, false),
+        cluster.commands.getLast());
   }
 
   @Test
@@ -237,7 +238,7 @@ class DrillTest {
     @Override
     public String operate(OperatorCommand command) {
       commands.add(command);
-      if (obeys && command instanceof OperatorCommand.Move(String group, String to, _, _)) {
+      if (obeys && command instanceof OperatorCommand.Move(String group, String to, _, _, _)) {
         String from = owner;
         owner = to == null ? owner : to;
         if (!starts) {

@@ -188,7 +188,7 @@ public final class MoveOutcome {
         record.maintenance()
             ? "the group moves after 'handoff maintenance off'"
             : "'handoff status' shows what the move waits for";
-    if (command instanceof OperatorCommand.Move(String groupOrResource, String to, _, _)
+    if (command instanceof OperatorCommand.Move(String groupOrResource, String to, _, _, _)
         && to != null) {
       return to.equals(owner)
               || record

@@ -112,7 +112,9 @@ public final class OperatorVerbs {
         "Move a group to another node.",
         "A group is a set of addresses and services that move together. After the move,"
             + " the group prefers the target node until the move expires or you run 'handoff"
-            + " clear'. The group can still fail over during that time.",
+            + " clear'. The group can still fail over during that time. If the move would stop"
+            + " another group, such as a colocated one that cannot follow, the command asks for"
+            + " confirmation.",
         "The command waits until the target node has served the group for 10 seconds and"
             + " has passed the outside-check, if the spec defines one. If the group fails on the"
             + " target node before then, the move is rolled back and the command fails."
@@ -132,9 +134,14 @@ public final class OperatorVerbs {
         description = "The target node. Default: the best other node.")
     private @Nullable String node;
 
+    @Option(
+        names = "--yes",
+        description = "Do not ask for confirmation, even if the move stops another group.")
+    private boolean yes;
+
     @Override
     public OperatorCommand command(Path directory) {
-      return OperatorCommand.Move.ordinary(group, node, lifetime);
+      return new OperatorCommand.Move(group, node, lifetime, null, yes);
     }
   }
 

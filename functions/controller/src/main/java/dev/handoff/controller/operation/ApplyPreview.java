@@ -58,13 +58,16 @@ public record ApplyPreview(
     };
   }
 
-  /** Returns the effects of {@code standby} or {@code ban} that need the operator's consent. */
+  /**
+   * Returns the effects of {@code move}, {@code standby} or {@code ban} that need the operator's
+   * consent.
+   */
   public static ApplyPreview ofCommand(Evidence evidence, OperatorCommand command) {
     if (!(Operations.decide(evidence, command.withConsent(), null)
         instanceof OperationResult.Granted granted)) {
       return NO_CHANGES;
     }
-    List<String> risks = new LastServerGuard(evidence, granted.next()).describeOutageRisks();
+    List<String> risks = new LastServerGuard(evidence, granted.next()).describeOutageRisks(command);
     return new ApplyPreview(null, List.of(), risks, !risks.isEmpty());
   }
 

@@ -52,10 +52,19 @@ final class LastServerGuard {
       case OperatorCommand.Standby _, OperatorCommand.Ban _ -> {
         var guard = new LastServerGuard(evidence, granted.next());
         yield guard
-            .refuseIfOutageRisk("add --yes to do it")
+            .refuseIfOutageRisk(command, "add --yes to do it")
             .filter(_ -> command.lacksConsent())
             .orElseGet(() -> new Granted(guard.startOrEndProbations(), granted.message()));
       }
+      case OperatorCommand.Move move when move.lacksConsent() ->
+          new LastServerGuard(evidence, granted.next())
+              .refuseIfOutageRisk(
+                  move,
+                  Boolean.TRUE.equals(move.drill())
+                      ? "a drill stops no group, but 'handoff %s --yes' does it"
+                          .formatted(move.describe())
+                      : "add --yes to do it")
+              .orElse(granted);
       // Check these commands too if they unpin a group, because that can cause an outage. For
       // example, after a failed address move, a pin may keep a group running on a banned node. If
       // no other node is available, removing the pin would stop the group.
@@ -63,14 +72,14 @@ final class LastServerGuard {
           when !PinnedGroups.nodesByGroup(evidence.record())
               .equals(PinnedGroups.nodesByGroup(granted.next())) ->
           new LastServerGuard(evidence, granted.next())
-              .refuseIfOutageRisk("lift the ban with 'handoff clear' first")
+              .refuseIfOutageRisk(command, "lift the ban with 'handoff clear' first")
               .orElse(granted);
       default -> granted;
     };
   }
 
-  private Optional<OperationResult> refuseIfOutageRisk(String remedy) {
-    List<String> risks = describeOutageRisks();
+  private Optional<OperationResult> refuseIfOutageRisk(OperatorCommand command, String remedy) {
+    List<String> risks = describeOutageRisks(command);
     return risks.isEmpty()
         ? Optional.empty()
         : Optional.of(
@@ -80,11 +89,16 @@ final class LastServerGuard {
   /**
    * Returns one line for each group that the command may make unavailable to clients. An ordinary
    * switchover is not listed.
+   *
+   * <p>For a move, only the groups that it stops are listed. {@link MoveAndBan} has already checked
+   * the target, and accepts one that fails the outside check if the owner fails it too.
    */
-  List<String> describeOutageRisks() {
-
+  List<String> describeOutageRisks(OperatorCommand command) {
     return next.spec().groups().stream()
         .filter(this::isDisplacedByCommand)
+        .filter(group ->
+            !(command instanceof OperatorCommand.Move)
+                || after.nodeForRequiredResources(group).isEmpty())
         .flatMap(group -> describeOutageRisk(group).stream())
         .toList();
   }
@@ -139,11 +153,23 @@ final class LastServerGuard {
    * placement had chosen for the group.
    */
   private boolean isDisplacedByCommand(GroupSpec group) {
-    Optional<String> node = before.nodeForRequiredResources(group);
+    Optional<String> node = expectedNode(before, group);
     return group.isManaged()
         && node.isPresent()
-        && (!node.equals(after.nodeForRequiredResources(group))
+        && (!node.equals(expectedNode(after, group))
             || (mustLeaveOwner(group) && !isBarredFromOwner(evidence.record(), group)));
+  }
+
+  /**
+   * Returns the node that runs a group according to a preview, or empty if the group stops. A group
+   * stays on its owner as long as the controller postpones a drain or failback that would stop it.
+   */
+  private static Optional<String> expectedNode(PlacementPreview preview, GroupSpec group) {
+    return preview
+        .nodeForRequiredResources(group)
+        .or(() ->
+            Optional.ofNullable(preview.record().group(group.name()).owner())
+                .filter(_ -> preview.isKeptRunningByPostponedMove(group.name())));
   }
 
   private boolean mustLeaveOwner(GroupSpec group) {

@@ -41,8 +41,8 @@ final class Operators {
         };
     boolean agrees = lifetime != null; // Three of four operators add --yes.
     return switch (random.below(9)) {
-      case 0 -> OperatorCommand.Move.ordinary(target, node, lifetime);
-      case 1 -> OperatorCommand.Move.ordinary(target, null, lifetime);
+      case 0 -> new OperatorCommand.Move(target, node, lifetime, null, agrees);
+      case 1 -> new OperatorCommand.Move(target, null, lifetime, null, agrees);
       case 2 -> new OperatorCommand.Ban(target, orNull(node, random), lifetime, agrees);
       case 3 -> new OperatorCommand.Clear(target, orNull(node, random));
       case 4 -> new OperatorCommand.Cleanup(target, orNull(node, random));

@@ -138,7 +138,7 @@ public final class Intent {
     return switch (command) {
       case OperatorCommand.Apply(ClusterSpec next, _, _, _) ->
           without(effect -> effect.kind() == Kind.DESTROY).under(next.withMembersOf(spec));
-      case OperatorCommand.Move(String target, String node, Lifetime lifetime, _) -> {
+      case OperatorCommand.Move(String target, String node, Lifetime lifetime, _, _) -> {
         String group = groupOf(target);
         String to = Objects.requireNonNullElse(node, "");
         yield without(e -> e.bans(group, to) || (e.kind() == Kind.MOVE && e.group().equals(group)))

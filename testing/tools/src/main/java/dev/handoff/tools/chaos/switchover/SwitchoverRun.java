@@ -114,7 +114,9 @@ final class SwitchoverRun {
       case MOVE -> type(OperatorCommand.Move.ordinary(GROUP, TARGET, null));
       case MOVE_AWAY -> type(OperatorCommand.Move.ordinary(GROUP, null, null));
       case DRILL ->
-          type(new OperatorCommand.Move(GROUP, TARGET, Lifetime.of(Drill.MOVE_DURATION), true));
+          type(
+              new OperatorCommand.Move(
+                  GROUP, TARGET, Lifetime.of(Drill.MOVE_DURATION), true, false));
       case STANDBY -> type(new OperatorCommand.Standby(FORMER, false));
       case BAN -> type(new OperatorCommand.Ban(GROUP, FORMER, null, false));
       case FAILBACK -> {} // The target is booting.
