@@ -165,7 +165,8 @@ class FollowerTest {
   void anOperatorWhoAgreesMovesTheGroupAndIsToldThatItsFollowerStops() {
     TestCluster cluster = relayFollowingOnOneNode(POOL);
 
-    String reply = cluster.operate(OperatorCommand.Move.ordinary("web", null, null).withConsent()).toString();
+    String reply =
+        cluster.operate(OperatorCommand.Move.ordinary("web", null, null).withConsent()).toString();
     cluster.advance(8);
 
     assertTrue(reply.contains("no node may run relay"), reply);
@@ -204,6 +205,16 @@ class FollowerTest {
     String why = refusal(cluster, new OperatorCommand.Move("web", "i-2", null, true, false));
 
     assertTrue(why.endsWith("but 'handoff move web i-2 --yes' does it"), why);
+  }
+
+  @Test
+  void aRefusedMoveAdvisesClearingTheGroupThatHasTheBan() {
+    TestCluster cluster = TestCluster.serving(spec(POOL, List.of("relay"), with("relay", "web")));
+    cluster.operate(TestRecords.ban("relay", "i-2", null));
+
+    String why = refusal(cluster, OperatorCommand.Move.ordinary("web", "i-2", null));
+
+    assertTrue(why.endsWith("run 'handoff clear relay i-2' first"), why);
   }
 
   private static TestCluster bannedRelayWithoutInfluence() {

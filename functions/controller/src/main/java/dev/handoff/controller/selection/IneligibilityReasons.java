@@ -9,6 +9,7 @@ import dev.handoff.controller.record.Page;
 import dev.handoff.controller.record.TakeoverReadiness;
 import dev.handoff.events.Cause;
 import dev.handoff.events.WarningKind;
+import dev.handoff.events.spec.GroupSpec;
 import dev.handoff.placement.Candidate.Availability;
 import dev.handoff.placement.Explanation;
 import dev.handoff.placement.Explanation.MemberExplanation;
@@ -169,12 +170,26 @@ public final class IneligibilityReasons {
    * would only cause more failovers.
    */
   private static Reason reasonForScoreTerm(
-      Term term, ClusterRecord record, String group, String node) {
+      Term term, ClusterRecord record, String explainedGroup, String node) {
+    String group = findGroupCausingTerm(term, record).orElse(explainedGroup);
     String remedy = remedyCommandFor(group, node, term);
     return formatCleanupCommand(group, node).equals(remedy)
             && Page.find(record, WarningKind.FAILS_EVERYWHERE, group).isPresent()
         ? new Reason("%s (only after the fix: %s)".formatted(term.describe(), remedy), null)
         : new Reason(term.describe(), remedy);
+  }
+
+  /**
+   * Returns the group whose constraint or failure a term describes, or empty for other terms. This
+   * is not always the group that is explained, whose scores include those of colocated groups.
+   */
+  private static Optional<String> findGroupCausingTerm(Term term, ClusterRecord record) {
+    return switch (term) {
+      case Term.Location location -> Optional.of(location.constraint().subject());
+      case Term.Failed failed -> record.spec().groupOf(failed.member()).map(GroupSpec::name);
+      case Term.CannotRun failed -> record.spec().groupOf(failed.member()).map(GroupSpec::name);
+      default -> Optional.empty();
+    };
   }
 
   private static NodeScore scoreOnNode(MemberExplanation member, String node) {
