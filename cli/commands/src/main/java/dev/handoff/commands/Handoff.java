@@ -147,9 +147,11 @@ public final class Handoff implements CommandIndex {
           command =
               Confirmation.obtainConsent(controller, command, subcommand.commandLine().getOut());
         }
-        subcommand.commandLine().getOut().println(controller.operate(command));
+        var progress =
+            new MoveProgress(controller, command, subcommand.commandLine().getErr()::println);
+        subcommand.commandLine().getOut().println(progress.sendCommand());
         subcommand.commandLine().getOut().flush();
-        new MoveProgress(controller, command, subcommand.commandLine().getErr()::println)
+        progress
             .await(new SystemTime(), MoveOutcome.NO_LIMIT)
             .forEach(subcommand.commandLine().getOut()::println);
         subcommand.commandLine().getOut().flush();

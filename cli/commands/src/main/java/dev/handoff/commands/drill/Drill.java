@@ -260,9 +260,10 @@ public final class Drill {
       String group, String targetNode, Lifetime moveLifetime, long previousEpoch, Duration timeout)
       throws ClusterClientException {
     var move = new OperatorCommand.Move(group, targetNode, moveLifetime, true, false);
-    client.operate(move);
+    var progress = new MoveProgress(client, move, phaseListener);
+    progress.sendCommand();
     long deadlineNanos = time.nanos() + timeout.toNanos();
-    new MoveProgress(client, move, phaseListener).await(time, timeout);
+    progress.await(time, timeout);
     // Poll for the move's journal entry, because the controller writes the journal only after the
     // cluster's record already shows the move.
     while (true) {

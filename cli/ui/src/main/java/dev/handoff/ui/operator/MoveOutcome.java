@@ -49,10 +49,12 @@ public final class MoveOutcome {
 
   private final ClusterRecord record;
   private final OperatorCommand command;
+  private final @Nullable String nodeToLeave;
 
-  private MoveOutcome(ClusterRecord record, OperatorCommand command) {
+  private MoveOutcome(ClusterRecord record, OperatorCommand command, @Nullable String nodeToLeave) {
     this.record = record;
     this.command = command;
+    this.nodeToLeave = nodeToLeave;
   }
 
   /**
@@ -65,24 +67,31 @@ public final class MoveOutcome {
    */
   public static void await(RecordReader client, OperatorCommand command, Time time)
       throws ClusterClientException {
-    await(client, command, time, NO_LIMIT);
+    await(client, command, null, time, NO_LIMIT);
   }
 
   /**
    * Like {@link #await(RecordReader, OperatorCommand, Time)}, but waits no longer than a limit.
    *
+   * @param nodeToLeave for a move without a target, the group's owner before the command, or null
+   *     if that is not known. The record no longer names it once another command replaces the move
    * @throws ClusterClientException if the move fails, or has not finished within the limit
    */
-  public static void await(RecordReader client, OperatorCommand command, Time time, Duration limit)
+  static void await(
+      RecordReader client,
+      OperatorCommand command,
+      @Nullable String nodeToLeave,
+      Time time,
+      Duration limit)
       throws ClusterClientException {
     if (!PinnedGroups.movesGroups(command)) {
       return;
     }
-    var outcome = new MoveOutcome(client.record(), command);
+    var outcome = new MoveOutcome(client.record(), command, nodeToLeave);
     long start = time.nanos();
     while (time.nanos() - start < Math.min(limit.toNanos(), outcome.maxWaitTime().toNanos())) {
       time.pause(POLL_INTERVAL);
-      outcome = new MoveOutcome(client.record(), command);
+      outcome = new MoveOutcome(client.record(), command, nodeToLeave);
     }
     Optional<String> failure = outcome.describeFailure();
     if (failure.isPresent()) {
@@ -188,14 +197,8 @@ public final class MoveOutcome {
         record.maintenance()
             ? "the group moves after 'handoff maintenance off'"
             : "'handoff status' shows what the move waits for";
-    if (command instanceof OperatorCommand.Move(String groupOrResource, String to, _, _, _)
-        && to != null) {
-      return to.equals(owner)
-              || record
-                  .spec()
-                  .groupOf(groupOrResource)
-                  .filter(g -> g.name().equals(group))
-                  .isEmpty()
+    if (command instanceof OperatorCommand.Move(_, String to, _, _, _) && to != null) {
+      return to.equals(owner) || !isNamedByMove(group)
           ? null
           : "%s is not on %s; %s".formatted(group, to, advice);
     }
@@ -208,9 +211,18 @@ public final class MoveOutcome {
           case OperatorCommand.Ban _ -> RuntimeConstraints.has(record, Kind.BAN, group, owner);
           default -> RuntimeConstraints.has(record, Kind.AWAY, group, owner);
         };
-    return mustLeave
-        ? "%s still has %s, so do not shut it down; %s".formatted(owner, group, advice)
+    if (mustLeave) {
+      return "%s still has %s, so do not shut it down; %s".formatted(owner, group, advice);
+    }
+    return owner.equals(nodeToLeave) && isNamedByMove(group)
+        ? "%s has %s again, so do not shut it down; the move is no longer in force, and 'handoff history' shows why"
+            .formatted(owner, group)
         : null;
+  }
+
+  private boolean isNamedByMove(String group) {
+    return command instanceof OperatorCommand.Move move
+        && record.spec().groupOf(move.group()).filter(g -> g.name().equals(group)).isPresent();
   }
 
   private Optional<String> describeGroupProblems(

@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reports the progress of a command's moves while {@link MoveOutcome} waits for them. Afterwards it
@@ -45,8 +46,11 @@ public final class MoveProgress {
    */
   private final NavigableMap<Long, JournalEntry> entries = new TreeMap<>();
 
+  /** The group's owner before a move without a target, or null for any other command. */
+  private @Nullable String nodeToLeave;
+
   /**
-   * Creates a progress reporter for a command that the controller has accepted.
+   * Creates a progress reporter for a command that has yet to be {@linkplain #sendCommand sent}.
    *
    * @param progressOutput receives a line whenever a group enters another phase
    */
@@ -55,6 +59,20 @@ public final class MoveProgress {
     this.client = client;
     this.command = command;
     this.progressOutput = progressOutput;
+  }
+
+  /**
+   * Returns the controller's reply to the command, after sending it.
+   *
+   * @throws ClusterClientException if the command is refused, or the cluster cannot be reached
+   */
+  public String sendCommand() throws ClusterClientException {
+    if (command instanceof OperatorCommand.Move move && move.node() == null) {
+      ClusterRecord before = client.record();
+      nodeToLeave =
+          before.spec().groupOf(move.group()).map(g -> before.group(g.name()).owner()).orElse(null);
+    }
+    return client.operate(command);
   }
 
   /**
@@ -69,7 +87,7 @@ public final class MoveProgress {
     }
     Instant start = time.now();
     try {
-      MoveOutcome.await(this::readRecordAndReportProgress, command, time, limit);
+      MoveOutcome.await(this::readRecordAndReportProgress, command, nodeToLeave, time, limit);
     } catch (ClusterClientException e) {
       if (!e.isRefused()) {
         throw e;

@@ -61,11 +61,27 @@ class MoveProgressTest {
     assertEquals(List.of(), run(STANDBY));
   }
 
-  private List<String> run(OperatorCommand command) throws ClusterClientException {
+  @Test
+  void aMoveFailsIfASecondMoveBringsTheGroupBack() throws ClusterClientException {
     var client = new SimulatedClient(cluster);
-    client.operate(command);
-    return new MoveProgress(client, command, phases::add)
-        .await(new BeatTime(cluster), MoveOutcome.NO_LIMIT);
+    var first =
+        new MoveProgress(client, OperatorCommand.Move.ordinary("httpd", null, null), phases::add);
+    first.sendCommand();
+    client.operate(OperatorCommand.Move.ordinary("web", "node-a", null));
+
+    var error =
+        assertThrows(
+            ClusterClientException.class,
+            () -> first.await(new BeatTime(cluster), MoveOutcome.NO_LIMIT));
+
+    assertTrue(
+        String.valueOf(error.getMessage()).startsWith("node-a has web again"), error::getMessage);
+  }
+
+  private List<String> run(OperatorCommand command) throws ClusterClientException {
+    var progress = new MoveProgress(new SimulatedClient(cluster), command, phases::add);
+    progress.sendCommand();
+    return progress.await(new BeatTime(cluster), MoveOutcome.NO_LIMIT);
   }
 
   /** Lets the nodes and the controller work during each pause. */
