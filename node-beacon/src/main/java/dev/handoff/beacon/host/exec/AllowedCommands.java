@@ -69,7 +69,7 @@ public final class AllowedCommands {
 
   /**
    * Returns why the allow list forbids the process's command or environment variables, or null if
-   * it permits them. The program does not have to be installed.
+   * it permits them. A program that is named with its path does not have to be installed.
    */
   public @Nullable String allowListViolation(String service, ServiceType.Supervised process) {
     for (Map.Entry<String, String> variable : process.environment().entrySet()) {
@@ -102,13 +102,17 @@ public final class AllowedCommands {
    * Returns why the allow list forbids a command, or null if it permits the command.
    *
    * <p>The program does not have to exist, because it may be on a disk that only the group's owner
-   * mounts. Also returns null for a bare program name that is not on the search path, because there
+   * mounts. However, a bare program name that is not on the search path is forbidden, because there
    * is no path to compare with the allow list.
    */
   public @Nullable String allowListViolation(List<String> command, @Nullable String directory) {
     Path path = Programs.expectedPath(command.getFirst(), directory).orElse(null);
+    if (path == null) {
+      return "there is no program %s in the beacon's PATH: correct the name, install the program, or write its absolute path"
+          .formatted(command.getFirst());
+    }
     List<String> arguments = command.subList(1, command.size());
-    if (path == null || allowList.allowsCommand(path, arguments)) {
+    if (allowList.allowsCommand(path, arguments)) {
       return null;
     }
     return Allowed.hasParentReference(path)

@@ -69,7 +69,8 @@ class SupervisedDriverTest {
 
     assertEquals(TaskResult.Failed.of("there is no program /no/such/program"), start(missing));
     assertEquals(
-        TaskResult.Failed.of("there is no program nosuchprogram"),
+        TaskResult.Failed.of(
+            "there is no program nosuchprogram in the beacon's PATH: correct the name, install the program, or write its absolute path"),
         start(Plans.process("web", List.of("nosuchprogram"))));
   }
 

@@ -140,6 +140,13 @@ class AllowedCommandsTest {
         allowing("/no/such").refusalReason(List.of("/no/such"), null));
   }
 
+  @Test
+  void forbidsANameThatIsNotOnTheSearchPath() {
+    String violation = allowing("/usr/sbin/nginx").allowListViolation(List.of("ngnix"), null);
+
+    assertTrue(String.valueOf(violation).startsWith("there is no program ngnix"), violation);
+  }
+
   private static AllowedCommands allowing(String... programs) {
     return allowing(Names.NONE, programs);
   }
