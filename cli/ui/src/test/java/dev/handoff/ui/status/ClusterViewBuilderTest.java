@@ -344,6 +344,28 @@ class ClusterViewBuilderTest {
     return view(nodeB, beat).groups().getFirst();
   }
 
+  @Test
+  void theStatusWarnsOfAManualMoveThatTheEndOfMaintenanceWouldUndo() {
+    Assignment served =
+        TestRecords.assignment(2, "node-a", "boot-1", new Phase.Settled(), null, List.of(), null);
+    ClusterRecord record =
+        record(
+            SPEC.withNodesAndGroups(
+                SPEC.nodes(),
+                List.of(SPEC.groups().getFirst().withoutResources(List.of("worker")))),
+            served,
+            NodeRecord.NEVER_SEEN.withPresence(Presence.ONLINE));
+
+    ClusterView view =
+        view(record.withMaintenance(true, null), beatOf("node-b", "httpd", State.RUNNING));
+
+    List<String> problems =
+        ClusterHealth.of(view).problems().stream().map(ClusterHealth.Problem::message).toList();
+    assertTrue(
+        problems.stream().anyMatch(line -> line.endsWith("first stop httpd on node-a")),
+        problems::toString);
+  }
+
   private static ClusterView view(Presence nodeB, Beat beat) {
     Assignment served =
         TestRecords.assignment(2, "node-a", "boot-1", new Phase.Settled(), null, List.of(), null);

@@ -66,6 +66,48 @@ record MoveDuringMaintenance(
                         address -> isLocationUnknown(address) || pointsToNode(address, beat)));
   }
 
+  /**
+   * Returns a warning if the group's addresses have been moved to another node, but an exclusive
+   * program has not stopped elsewhere, so that the move would not be adopted. The nodes' latest
+   * reports are used, because the operator needs the warning before maintenance ends.
+   */
+  Optional<String> describeCopiesThatPreventAdoption() {
+    List<Beat> beats =
+        liveness.verdicts().stream().flatMap(v -> v.heartbeatIfReachable().stream()).toList();
+    return beats.stream()
+        .filter(beat -> !beat.node().equals(assignment().owner()) && isMovedTo(beat))
+        .findFirst()
+        .flatMap(target -> {
+          List<String> copies =
+              beats.stream()
+                  .filter(beat -> !beat.node().equals(target.node()))
+                  .flatMap(this::describeUnstoppedPrograms)
+                  .toList();
+          return copies.isEmpty()
+              ? Optional.empty()
+              : Optional.of(
+                  "its end will UNDO the manual move of %s to %s, unless you first stop %s"
+                      .formatted(group.name(), target.node(), String.join(" and ", copies)));
+        });
+  }
+
+  /**
+   * Returns whether all addresses of the group point to the node. For a group without an address,
+   * returns whether the node runs its services.
+   */
+  private boolean isMovedTo(Beat beat) {
+    return addressesExpectedAtOwner().findAny().isEmpty()
+        ? runsAllExpectedServices(beat)
+        : addressesExpectedAtOwner().allMatch(address -> pointsToNode(address, beat));
+  }
+
+  private Stream<String> describeUnstoppedPrograms(Beat beat) {
+    return exclusivePrograms()
+        .flatMap(service -> beat.resource(service.name()).stream())
+        .filter(report -> report.state() != State.STOPPED)
+        .map(report -> report.resource() + " on " + beat.node());
+  }
+
   /** Returns whether a service is down on the owner, and no other node runs it instead. */
   boolean needsRestart() {
     return assignment().owner() != null

@@ -5,10 +5,14 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.handoff.controller.TestRecords;
+import dev.handoff.controller.adoption.MaintenanceEnd;
 import dev.handoff.controller.evaluation.Operator;
+import dev.handoff.controller.liveness.Liveness;
+import dev.handoff.controller.port.Addresses.Place;
 import dev.handoff.events.Cause;
 import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.OperatorCommand;
+import dev.handoff.events.Warning;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.Lifetime;
 import dev.handoff.events.spec.Service;
@@ -21,6 +25,7 @@ import dev.handoff.simulation.node.Machine;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -55,6 +60,8 @@ class EndOfMaintenanceTest extends ScriptedCluster {
         - {type: colocation, group: web, with: data, score: INFINITY}
         - {type: order, first: data, then: web}
       """;
+  private static final String OLD_COPY_WARNING =
+      "maintenance is still on: its end will UNDO the manual move of web to b, unless you first stop httpd on a";
 
   /** The starts and stops on node b since the manual move. */
   private final List<Fact> changesOnB = new ArrayList<>();
@@ -203,6 +210,40 @@ class EndOfMaintenanceTest extends ScriptedCluster {
 
     assertServedWithOwner("a");
     assertEquals(List.of("a"), running("httpd"));
+  }
+
+  @Test
+  void warnsBeforehandThatARunningOldCopyUndoesTheMove() {
+    beginMaintenance(SINGLE);
+    serveOnB();
+
+    assertEquals(List.of(OLD_COPY_WARNING), warningsAfterAMinute());
+  }
+
+  @Test
+  void warnsOfAnOldCopyThatHangs() {
+    beginMaintenance(SINGLE);
+    begin("a", FaultKind.SERVICE_HANGS, services().size() - 1);
+    serveOnB();
+
+    assertEquals(List.of(OLD_COPY_WARNING), warningsAfterAMinute());
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"", ", runs: everywhere"})
+  void doesNotWarnOfACompleteMove(String runs) {
+    beginMaintenance(SINGLE.replace("3s}", "3s" + runs + "}"));
+    moveManually();
+
+    assertEquals(List.of(), warningsAfterAMinute());
+  }
+
+  private List<String> warningsAfterAMinute() {
+    pass(Duration.ofMinutes(1));
+    return MaintenanceEnd.findMovesItWouldUndo(
+            record(), Liveness.judge(evidence()), Map.of("ip", new Place.AtNode("b")))
+        .map(Warning::describe)
+        .toList();
   }
 
   @Test
