@@ -162,6 +162,32 @@ final class ApplyOnAwsTest {
   }
 
   @Test
+  void refusesTheIpv6DefaultRouteThatANodesOwnIpv6AddressNeeds() throws IOException {
+    String group = groupWithTheNodesIpv6DefaultRoute();
+    account.ec2.assignIpv6Addresses(
+        r -> r.networkInterfaceId(node.networkInterface()).ipv6Addresses("2001:db8::11"));
+
+    assertApplyExits(ExitCode.BAD_INPUT, nodes, group, "--yes");
+
+    assertPrinted("moving ::/0 in " + table + " would cut node oak off");
+  }
+
+  @Test
+  void acceptsTheIpv6DefaultRouteOfANodeWithOnlyIpv4() throws IOException {
+    String group = groupWithTheNodesIpv6DefaultRoute();
+    account.elasticIp(node);
+
+    assertApplyExits(ExitCode.DONE, nodes, group, "--yes");
+  }
+
+  private String groupWithTheNodesIpv6DefaultRoute() {
+    String gateway = account.makeSubnetPublic(table);
+    account.ec2.createRoute(
+        r -> r.routeTableId(table).destinationIpv6CidrBlock("::/0").gatewayId(gateway));
+    return groupWithRoute("").replace(DEFAULT_ROUTE, "'::/0'");
+  }
+
+  @Test
   void warnsOfStopProtectionIfTheSpecFences() throws IOException {
     account.ec2.modifyInstanceAttribute(
         r -> r.instanceId(node.instance()).disableApiStop(on -> on.value(true)));

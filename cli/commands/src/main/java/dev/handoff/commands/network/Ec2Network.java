@@ -4,6 +4,7 @@ import dev.handoff.aws.ec2.Ec2Calls;
 import dev.handoff.aws.ec2.Listing;
 import dev.handoff.dispatch.address.AddressKind.RetryMode;
 import dev.handoff.dispatch.preflight.CloudNetwork;
+import dev.handoff.dispatch.preflight.CloudNetwork.DefaultRoute;
 import dev.handoff.dispatch.preflight.CloudNetwork.Nic;
 import dev.handoff.dispatch.preflight.NetworkFinding;
 import dev.handoff.dispatch.preflight.Preflight;
@@ -134,14 +135,14 @@ public final class Ec2Network {
           new AddressRoom(spec, new HashMap<>(interfaces), new HashMap<>(instances))
               .checkNodes(ec2));
     }
-    Map<String, String> publicTables = findPublicRouteTables(spec, interfaces, instances);
+    Map<DefaultRoute, String> publicRoutes = findPublicRoutes(spec, interfaces, instances);
     return new CloudNetwork(
         nics,
         missingIds,
         primaryIps,
         installationTags,
         heldByServices,
-        publicTables,
+        publicRoutes,
         findings,
         storeFindings,
         findImdsV1Nodes(spec, instances));
@@ -173,69 +174,104 @@ public final class Ec2Network {
     return held;
   }
 
-  /** A subnet in which a node has a public IP, or will get an Elastic IP. */
-  private record PublicSubnet(String node, String vpc, String id) {}
+  /**
+   * A subnet in which a node has an interface.
+   *
+   * @param hasPublicIpv4 whether the node has a public IPv4 address there, or will get an Elastic
+   *     IP
+   * @param hasIpv6 whether the node has an IPv6 address there, or will get a floating one
+   */
+  private record NodeSubnet(
+      String node, String vpc, String id, boolean hasPublicIpv4, boolean hasIpv6) {}
 
   /**
-   * Returns the route tables whose default route connects a node's public IP to an internet
-   * gateway, in the format of {@link CloudNetwork#publicTables}. The result is empty if the spec
-   * moves no default route.
+   * Returns the default routes that the spec moves although they connect a node's public IP to an
+   * internet gateway, in the format of {@link CloudNetwork#publicRoutes}.
    */
-  private Map<String, String> findPublicRouteTables(
+  private Map<DefaultRoute, String> findPublicRoutes(
       ClusterSpec spec, Map<String, NetworkInterface> interfaces, Map<String, Instance> instances) {
-    if (Preflight.defaultRouteTables(spec).isEmpty()) {
+    List<DefaultRoute> moved = Preflight.defaultRoutes(spec);
+    if (moved.isEmpty()) {
       return Map.of();
     }
-    List<PublicSubnet> subnets = findPublicSubnets(spec, interfaces, instances);
-    List<String> vpcs = subnets.stream().map(PublicSubnet::vpc).toList();
+    List<NodeSubnet> subnets = findPublicSubnets(spec, interfaces, instances);
+    List<String> vpcs = subnets.stream().map(NodeSubnet::vpc).toList();
     Collection<RouteTable> tables =
         listOrWarn(() -> ec2.listRouteTablesOfVpcs(vpcs, RetryMode.ONE)).resourcesById().values();
-    Map<String, String> found = new HashMap<>();
-    for (PublicSubnet subnet : subnets) {
+    Map<DefaultRoute, String> found = new HashMap<>();
+    for (NodeSubnet subnet : subnets) {
       List<RouteTable> vpcTables =
           tables.stream().filter(table -> table.vpcId().equals(subnet.vpc())).toList();
-      StorePaths.findRouteTableOfSubnet(subnet.id(), vpcTables)
-          .filter(Ec2Network::defaultsToInternetGateway)
-          .ifPresent(table -> found.putIfAbsent(table.routeTableId(), subnet.node()));
+      Optional<RouteTable> own = StorePaths.findRouteTableOfSubnet(subnet.id(), vpcTables);
+      moved.stream()
+          .filter(route -> route.isIpv6() ? subnet.hasIpv6() : subnet.hasPublicIpv4())
+          .filter(route -> own.filter(table -> leadsToInternetGateway(table, route)).isPresent())
+          .forEach(route -> found.putIfAbsent(route, subnet.node()));
     }
     return found;
   }
 
-  private List<PublicSubnet> findPublicSubnets(
+  private List<NodeSubnet> findPublicSubnets(
       ClusterSpec spec, Map<String, NetworkInterface> interfaces, Map<String, Instance> instances) {
     boolean movesElasticIp = spec.addresses().anyMatch(Address.ElasticIp.class::isInstance);
-    List<PublicSubnet> subnets = new ArrayList<>();
+    boolean movesIpv6 = Preflight.movesIpv6Address(spec);
+    List<NodeSubnet> subnets = new ArrayList<>();
     for (NodeSpec node : spec.nodes()) {
       Optional.ofNullable(node.networkInterface())
           .map(interfaces::get)
-          .filter(eni ->
-              movesElasticIp || (eni.association() != null && eni.association().publicIp() != null))
-          .ifPresent(
-              eni -> subnets.add(new PublicSubnet(node.name(), eni.vpcId(), eni.subnetId())));
-      // Also check the instance's own public IP, because the spec may name a secondary interface
+          .ifPresent(eni ->
+              subnets.add(
+                  new NodeSubnet(
+                      node.name(),
+                      eni.vpcId(),
+                      eni.subnetId(),
+                      movesElasticIp
+                          || (eni.association() != null && eni.association().publicIp() != null),
+                      movesIpv6 || !eni.ipv6Addresses().isEmpty())));
+      // Also check the instance's own addresses, because the spec may name a secondary interface
       // while the public IP is on the primary interface.
       Optional.ofNullable(node.instance())
           .map(instances::get)
-          .filter(instance -> instance.publicIpAddress() != null)
-          .ifPresent(instance ->
-              subnets.add(new PublicSubnet(node.name(), instance.vpcId(), instance.subnetId())));
+          .ifPresent(instance -> subnets.add(primarySubnet(node.name(), instance, false, false)));
     }
     for (PoolSpec pool : spec.pools()) {
       listOrWarn(() -> ec2.listInstancesOfGroup(pool.autoScalingGroup(), RetryMode.ONE))
           .resourcesById()
           .forEach((id, member) -> {
-            if (member.subnetId() != null && (movesElasticIp || member.publicIpAddress() != null)) {
-              subnets.add(new PublicSubnet(id, member.vpcId(), member.subnetId()));
+            if (member.subnetId() != null) {
+              subnets.add(primarySubnet(id, member, movesElasticIp, movesIpv6));
             }
           });
     }
-    return subnets;
+    return subnets.stream().filter(subnet -> subnet.hasPublicIpv4() || subnet.hasIpv6()).toList();
   }
 
-  private static boolean defaultsToInternetGateway(RouteTable table) {
-    return table.routes().stream()
-        .filter(route -> Preflight.DEFAULT_ROUTE.equals(route.destinationCidrBlock()))
-        .anyMatch(StorePaths::isToInternetGateway);
+  private static NodeSubnet primarySubnet(
+      String node, Instance instance, boolean getsElasticIp, boolean getsIpv6) {
+    boolean hasIpv6 =
+        instance.networkInterfaces().stream()
+            .anyMatch(eni ->
+                Objects.equals(eni.subnetId(), instance.subnetId())
+                    && !eni.ipv6Addresses().isEmpty());
+    return new NodeSubnet(
+        node,
+        instance.vpcId(),
+        instance.subnetId(),
+        getsElasticIp || instance.publicIpAddress() != null,
+        getsIpv6 || hasIpv6);
+  }
+
+  private static boolean leadsToInternetGateway(RouteTable table, DefaultRoute wanted) {
+    return table.routeTableId().equals(wanted.table())
+        && table.routes().stream()
+            .filter(route ->
+                wanted
+                    .destination()
+                    .equals(
+                        wanted.isIpv6()
+                            ? route.destinationIpv6CidrBlock()
+                            : route.destinationCidrBlock()))
+            .anyMatch(StorePaths::isToInternetGateway);
   }
 
   /**

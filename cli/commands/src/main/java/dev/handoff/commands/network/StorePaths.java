@@ -119,7 +119,7 @@ public record StorePaths(ClusterSpec spec, String region) {
     // Accept a route to an internet gateway only if the instance keeps its public IP, because that
     // gateway serves only instances with a public IP. Other targets, such as a NAT gateway, work
     // without a public IP.
-    return !Preflight.defaultRouteTables(spec).contains(table.routeTableId())
+    return !Preflight.movesIpv4DefaultRoute(spec, table.routeTableId())
         && table.routes().stream()
             .filter(route -> Preflight.DEFAULT_ROUTE.equals(route.destinationCidrBlock()))
             .filter(route -> route.state() != RouteState.BLACKHOLE)

@@ -18,8 +18,8 @@ import org.jspecify.annotations.Nullable;
  *     tag's value, or to an empty string if the tag is missing
  * @param heldByServices maps the ID of each public IP that belongs to a managed service, such as a
  *     NAT gateway, to a description of that service
- * @param publicTables the route tables that must keep their default route to an internet gateway,
- *     because a node's own or floating public IP needs it. Each table maps to the name of that node
+ * @param publicRoutes the default routes that must keep pointing to an internet gateway, because a
+ *     node's own or floating public IP needs them. Each route maps to the name of that node
  * @param cloudSpecificFindings the findings of this cloud's specific rules about the addresses, and
  *     about resources that could not be read
  * @param storeAccessFindings the findings about nodes that may lose their connection to the store
@@ -31,7 +31,7 @@ public record CloudNetwork(
     Map<String, String> primaryIps,
     Map<String, String> installationTags,
     Map<String, String> heldByServices,
-    Map<String, String> publicTables,
+    Map<DefaultRoute, String> publicRoutes,
     List<NetworkFinding> cloudSpecificFindings,
     List<NetworkFinding> storeAccessFindings,
     List<NetworkFinding> credentialFindings) {
@@ -42,10 +42,17 @@ public record CloudNetwork(
     primaryIps = Map.copyOf(primaryIps);
     installationTags = Map.copyOf(installationTags);
     heldByServices = Map.copyOf(heldByServices);
-    publicTables = Map.copyOf(publicTables);
+    publicRoutes = Map.copyOf(publicRoutes);
     cloudSpecificFindings = List.copyOf(cloudSpecificFindings);
     storeAccessFindings = List.copyOf(storeAccessFindings);
     credentialFindings = List.copyOf(credentialFindings);
+  }
+
+  /** The default route of IPv4 or IPv6 in one route table. */
+  public record DefaultRoute(String table, String destination) {
+    public boolean isIpv6() {
+      return destination.equals(Preflight.IPV6_DEFAULT_ROUTE);
+    }
   }
 
   /**

@@ -2,6 +2,7 @@ package dev.handoff.dispatch.preflight;
 
 import dev.handoff.config.Networks;
 import dev.handoff.config.Suggestion;
+import dev.handoff.dispatch.preflight.CloudNetwork.DefaultRoute;
 import dev.handoff.dispatch.preflight.CloudNetwork.Nic;
 import dev.handoff.events.spec.Address;
 import dev.handoff.events.spec.ClusterSpec;
@@ -31,17 +32,31 @@ import org.jspecify.annotations.Nullable;
 public record Preflight(
     CloudNetwork network, @Nullable String installation, Collection<String> knownIds) {
 
-  /** The destination of a default route. */
+  /** The destination of the default route of IPv4. */
   public static final String DEFAULT_ROUTE = "0.0.0.0/0";
 
-  /** Returns the route tables in which a spec moves the default route. */
-  public static List<String> defaultRouteTables(ClusterSpec spec) {
+  /** The destination of the default route of IPv6. */
+  public static final String IPV6_DEFAULT_ROUTE = "::/0";
+
+  /** Returns the default routes of IPv4 and IPv6 that a spec moves. */
+  public static List<DefaultRoute> defaultRoutes(ClusterSpec spec) {
     return spec.addresses()
         .flatMap(address ->
-            address instanceof Address.Route route && route.destination().equals(DEFAULT_ROUTE)
-                ? route.tables().stream()
+            address instanceof Address.Route route
+                    && List.of(DEFAULT_ROUTE, IPV6_DEFAULT_ROUTE).contains(route.destination())
+                ? route.tables().stream().map(table -> new DefaultRoute(table, route.destination()))
                 : Stream.empty())
         .toList();
+  }
+
+  /** Returns whether a spec moves the default route of IPv4 in a route table. */
+  public static boolean movesIpv4DefaultRoute(ClusterSpec spec, String table) {
+    return defaultRoutes(spec).contains(new DefaultRoute(table, DEFAULT_ROUTE));
+  }
+
+  /** Returns whether a spec has a floating IPv6 address. */
+  public static boolean movesIpv6Address(ClusterSpec spec) {
+    return privateIps(spec).stream().anyMatch(ip -> ip.contains(":"));
   }
 
   /**
@@ -120,14 +135,14 @@ public record Preflight(
                     "choose a free public IP, because a managed NAT gateway or load balancer keeps its address"));
           }
         });
-    for (String table : defaultRouteTables(spec)) {
-      String node = network.publicTables().get(table);
+    for (DefaultRoute route : defaultRoutes(spec)) {
+      String node = network.publicRoutes().get(route);
       if (node != null) {
         found.add(
             NetworkFinding.specError(
-                table,
+                route.table(),
                 "moving %s in %s would cut node %s off the internet: a public IP on it needs that route to the internet gateway"
-                    .formatted(DEFAULT_ROUTE, table, node),
+                    .formatted(route.destination(), route.table(), node),
                 "name only the route tables of the clients' private subnets"));
       }
     }

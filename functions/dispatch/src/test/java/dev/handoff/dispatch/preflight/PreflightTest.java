@@ -60,7 +60,7 @@ class PreflightTest {
             primaryIps,
             tags,
             Map.of(),
-            Map.of("rtb-1", "n1"),
+            Map.of(new CloudNetwork.DefaultRoute("rtb-1", "0.0.0.0/0"), "n1"),
             List.of(),
             List.of(),
             List.of());

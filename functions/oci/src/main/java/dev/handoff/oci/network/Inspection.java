@@ -100,7 +100,7 @@ public final class Inspection {
         primaryIps,
         Map.of(),
         heldByServices,
-        routes.findPublicTables(spec, vnicsByNode),
+        routes.findPublicRoutes(spec, vnicsByNode),
         findings,
         storeAccessFindings,
         List.of());

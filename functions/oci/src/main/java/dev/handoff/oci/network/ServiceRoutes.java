@@ -9,6 +9,7 @@ import com.oracle.bmc.core.requests.GetPublicIpRequest;
 import com.oracle.bmc.core.requests.GetSubnetRequest;
 import dev.handoff.controller.port.Time;
 import dev.handoff.dispatch.preflight.CloudNetwork;
+import dev.handoff.dispatch.preflight.CloudNetwork.DefaultRoute;
 import dev.handoff.dispatch.preflight.NetworkFinding;
 import dev.handoff.dispatch.preflight.Preflight;
 import dev.handoff.events.spec.Address;
@@ -125,35 +126,39 @@ public final class ServiceRoutes {
   }
 
   /**
-   * Returns the route tables in which moving the default route would break a node's public IP. A
-   * public IP needs the default route to point to an internet gateway. Only readable tables whose
-   * default route the spec moves are included. Each table is mapped to the name of one affected
-   * node (see {@link CloudNetwork#publicTables}).
+   * Returns the default routes that the spec moves although they connect a node's public IP to an
+   * internet gateway, in the format of {@link CloudNetwork#publicRoutes}. Routes in a table that
+   * cannot be read are left out.
    *
    * @param vnicsByNode the VNIC of each node, by node name
    */
-  Map<String, String> findPublicTables(ClusterSpec spec, Map<String, Vnic> vnicsByNode) {
-    List<String> managedTables = Preflight.defaultRouteTables(spec);
-    if (managedTables.isEmpty()) {
-      return Map.of();
+  Map<DefaultRoute, String> findPublicRoutes(ClusterSpec spec, Map<String, Vnic> vnicsByNode) {
+    Map<DefaultRoute, String> found = new HashMap<>();
+    for (DefaultRoute route : Preflight.defaultRoutes(spec)) {
+      vnicsByNode.entrySet().stream()
+          .filter(node -> hasAddressThatNeedsRoute(spec, node.getValue(), route))
+          .filter(node ->
+              readRouteTableId(node.getValue()) instanceof OciResult.Done<String>(String table)
+                  && table.equals(route.table()))
+          .findFirst()
+          .filter(_ -> leadsToInternetGateway(route))
+          .ifPresent(node -> found.put(route, node.getKey()));
     }
-    boolean movesPublicIp = spec.addresses().anyMatch(Address.PublicIp.class::isInstance);
-    Map<String, String> found = new HashMap<>();
-    vnicsByNode.forEach((node, vnic) -> {
-      if ((movesPublicIp || vnic.getPublicIp() != null)
-          && readRouteTableId(vnic) instanceof OciResult.Done<String>(String table)
-          && managedTables.contains(table)
-          && defaultsToInternetGateway(table)) {
-        found.putIfAbsent(table, node);
-      }
-    });
     return found;
   }
 
-  private boolean defaultsToInternetGateway(String table) {
-    return tables.readRules(table, retries.newReadScope())
+  private static boolean hasAddressThatNeedsRoute(ClusterSpec spec, Vnic vnic, DefaultRoute route) {
+    return route.isIpv6()
+        ? Preflight.movesIpv6Address(spec)
+            || (vnic.getIpv6Addresses() != null && !vnic.getIpv6Addresses().isEmpty())
+        : spec.addresses().anyMatch(Address.PublicIp.class::isInstance)
+            || vnic.getPublicIp() != null;
+  }
+
+  private boolean leadsToInternetGateway(DefaultRoute route) {
+    return tables.readRules(route.table(), retries.newReadScope())
             instanceof OciResult.Done<List<RouteRule>>(var rules)
-        && RouteRules.findRule(rules, Preflight.DEFAULT_ROUTE)
+        && RouteRules.findRule(rules, route.destination())
             .filter(ServiceRoutes::isToInternetGateway)
             .isPresent();
   }
@@ -172,7 +177,7 @@ public final class ServiceRoutes {
   private OciResult<ServiceAccess> readServiceAccess(ClusterSpec spec, String table) {
     // Ignore the default route if Handoff moves it, because it is then not a reliable path to
     // Oracle's services. The route will point to one of the nodes, or have no target.
-    boolean defaultRouteIsManaged = Preflight.defaultRouteTables(spec).contains(table);
+    boolean defaultRouteIsManaged = Preflight.movesIpv4DefaultRoute(spec, table);
     return tables
         .readRules(table, retries.newReadScope())
         .then(rules -> new OciResult.Done<>(classifyServiceAccess(rules, defaultRouteIsManaged)));

@@ -16,6 +16,7 @@ import dev.handoff.oci.attempt.PausesOnly;
 import dev.handoff.oci.client.OciClients;
 import dev.handoff.oci.local.LocalClients;
 import dev.handoff.testing.oci.Principal;
+import dev.handoff.testing.oci.Vcn;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -202,6 +203,29 @@ class InspectionTest extends OciFaults {
     fixture.vcn.makePublic(fixture.subnet);
 
     assertEquals(List.of(), of(defaultRouteOfTheNodes()));
+  }
+
+  @Test
+  void theIpv6DefaultRouteThatAFloatingIpv6AddressNeedsIsCertainlyWrong() {
+    Address route = ipv6DefaultRouteOfTheNodes("internetgateway");
+
+    NetworkFinding finding = only(Severity.FAIL, of(OciFixture.ipv6(), route));
+
+    assertTrue(finding.problem().startsWith("moving ::/0 in "), finding.problem());
+  }
+
+  @Test
+  void theIpv6DefaultRouteMayMoveIfItLeadsToAnotherGateway() {
+    assertEquals(List.of(), of(OciFixture.ipv6(), ipv6DefaultRouteOfTheNodes("drg")));
+  }
+
+  private Address ipv6DefaultRouteOfTheNodes(String gateway) {
+    String table = fixture.vcn.tableOf(fixture.subnet);
+    fixture.vcn.putRules(
+        table,
+        Vcn.defaultRoute("internetgateway"),
+        Vcn.defaultRoute(gateway).replace("0.0.0.0/0", "::/0"));
+    return Samples.route("default", "::/0", List.of(table));
   }
 
   private Address defaultRouteOfTheNodes() {

@@ -91,13 +91,14 @@ public final class ExistingInstances implements AutoCloseable {
     return ec2.createNatGateway(r -> r.subnetId(subnet)).natGateway().natGatewayId();
   }
 
-  /** Gives the subnet this route table, with a default route to an internet gateway. */
-  public void makeSubnetPublic(String table) {
+  /** Returns a new internet gateway, to which the subnet's default route in this table points. */
+  public String makeSubnetPublic(String table) {
     String gateway = ec2.createInternetGateway().internetGateway().internetGatewayId();
     ec2.attachInternetGateway(r -> r.vpcId(vpc).internetGatewayId(gateway));
     ec2.associateRouteTable(r -> r.routeTableId(table).subnetId(subnet));
     ec2.createRoute(
         r -> r.routeTableId(table).destinationCidrBlock("0.0.0.0/0").gatewayId(gateway));
+    return gateway;
   }
 
   /** Gives a node an Elastic IP. */
