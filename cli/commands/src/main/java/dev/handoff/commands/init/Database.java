@@ -27,8 +27,8 @@ enum Database {
 
   private static final String POSTGRESQL_RECOVERY_COMMENT =
       """
-      # During a recovery, PostgreSQL's port is open, and Debian's unit counts as active after 60 s. So monitor it with
-      # pg_isready, and set pg_ctl_options = '-t 3600'. See 'What if a start is slow?' in 'handoff manual monitors'.
+      # Debian's unit counts as active after 60 s of a recovery, unless you set pg_ctl_options = '-t 3600'.
+      # See 'What if a start is slow?' in 'handoff manual monitors'.
       """;
 
   private static final String TIMEOUTS_YAML =

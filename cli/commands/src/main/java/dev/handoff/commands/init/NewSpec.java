@@ -395,7 +395,7 @@ outside-check: {tcp: PORT}
                 .formatted(unit, monitoredPort));
       }
       String keys =
-          server.serviceSettingsYaml(monitoredPort)
+          server.serviceSettingsYaml(unit, monitoredPort)
               + database.map(d -> d.timeoutsYaml(unit)).orElse("");
       if (Tunnel.isVpnUnit(unit)) {
         Tunnel tunnel = Tunnel.fromOptionsOrPrompts(unit, movesRoute, options, prompter);

@@ -538,6 +538,22 @@ final class InitCommandTest {
     assertTrue(Files.readString(folder.resolve("cluster.yaml")).contains("pg_ctl_options"));
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "postgresql, /usr/bin/pg_isready, 5432",
+    "postgresql@15-main --port 5433, /usr/bin/pg_isready, 5433",
+    "postgresql-17.service, /usr/pgsql-17/bin/pg_isready, 5432"
+  })
+  void aManagedPostgresqlIsMonitoredByAnAllowedPgIsready(String service, String program, String port) throws Exception {
+    init("--cloud aws --node a,b --address elastic-ip --elected-by none --service " + service);
+
+    List<String> command = List.of(program, "-h", "127.0.0.1", "-p", port);
+    Service database = spec().groups().getFirst().services().getLast();
+    assertEquals(new Monitor.Check.Command(command), database.monitors().getFirst().check());
+    String variables = Files.readString(folder.resolve("terraform.tfvars"));
+    assertTrue(variables.contains(TerraformFiles.renderAllowedCommands(List.of(command))), variables);
+  }
+
   @Test
   void apacheRunsOnlyOnTheOwnerAndIsRestartedThereFirst() throws Exception {
     init("--cloud aws --node a,b --address elastic-ip --service apache2");

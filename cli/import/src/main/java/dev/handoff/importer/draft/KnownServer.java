@@ -5,6 +5,8 @@ import dev.handoff.events.spec.Service;
 import dev.handoff.events.spec.ServiceType;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -72,10 +74,21 @@ public enum KnownServer {
       # The server must send its first packet, so a hang fails the check. 'Too many connections' does not.
       monitor: {tcp: {server: PORT, expect: '^...\\x00'}, interval: 5s}
       """),
+  POSTGRESQL(
+      List.of("postgresql(@.+|-[0-9]+)?"),
+      "5432",
+      "",
+      """
+      # PostgreSQL must accept connections, so a hang or a recovery fails the check. 'Too many clients' does not.
+      monitor: {command: [/usr/bin/pg_isready, -h, 127.0.0.1, -p, "PORT"], interval: 5s}
+      """),
   OTHER(List.of(), "", "", KnownServer.TCP_CONNECT_MONITOR_YAML);
 
   /** The shortest stop timeout for a server that runs only on the owner. */
   public static final String MIN_EXCLUSIVE_STOP_TIMEOUT = "2s";
+
+  private static final Pattern POSTGRESQL_RPM_UNIT =
+      Pattern.compile("postgresql-([0-9]+)(\\.service)?");
 
   private static final String TCP_CONNECT_MONITOR_YAML =
       """
@@ -100,6 +113,7 @@ public enum KnownServer {
   /**
    * Defines the settings of a known server.
    *
+   * @param units regular expressions that match the names of the server's units
    * @param usualPort the server's default port, or an empty string if it has none or the check
    *     needs no port
    * @param stopTimeout the value of {@code stop-timeout}. It is empty for a server that an early
@@ -119,7 +133,7 @@ public enum KnownServer {
   public static KnownServer forUnit(String unit) {
     String name = unit.replaceFirst("\\.service$", "");
     return Stream.of(values())
-        .filter(server -> server.units.contains(name))
+        .filter(server -> server.units.stream().anyMatch(name::matches))
         .findFirst()
         .orElse(OTHER);
   }
@@ -141,7 +155,7 @@ public enum KnownServer {
     if (server.hasConnectOnlyCheck()) {
       return Optional.empty();
     }
-    String check = server.monitorYaml.lines().toList().getLast().replace("PORT", server.usualPort);
+    String check = server.monitorYamlFor(name, server.usualPort).lines().toList().getLast();
     String stop =
         server
             .stopTimeout(service.runs() == Service.Runs.EVERYWHERE)
@@ -160,7 +174,7 @@ public enum KnownServer {
       case HAPROXY, NGINX, UNBOUND, OTHER_PROXY, POSTFIX -> true;
       // Run Apache only on the owner, because it often hosts the application itself, with state
       // such as sessions and uploads.
-      case APACHE, MYSQL, OTHER -> false;
+      case APACHE, MYSQL, POSTGRESQL, OTHER -> false;
     };
   }
 
@@ -170,7 +184,7 @@ public enum KnownServer {
       case HAPROXY -> "add 'transparent' to that 'bind' line";
       case UNBOUND -> "set 'ip-freebind: yes'";
       case POSTFIX -> "set 'inet_interfaces = all'";
-      case NGINX, OTHER_PROXY, APACHE, MYSQL, OTHER -> "let it listen on all addresses";
+      case NGINX, OTHER_PROXY, APACHE, MYSQL, POSTGRESQL, OTHER -> "let it listen on all addresses";
     };
   }
 
@@ -218,9 +232,8 @@ public enum KnownServer {
    *
    * @param port the port to check, or an empty string if the port is unknown
    */
-  public String serviceSettingsYaml(String port) {
-    String check =
-        needsPort() && port.isEmpty() ? NO_MONITOR_YAML : monitorYaml.replace("PORT", port);
+  public String serviceSettingsYaml(String unit, String port) {
+    String check = needsPort() && port.isEmpty() ? NO_MONITOR_YAML : monitorYamlFor(unit, port);
     String start =
         startTimeout()
             .map("# A start that takes longer counts as failed.\nstart-timeout: %s\n"::formatted)
@@ -240,5 +253,16 @@ public enum KnownServer {
                 """
                 : "# runs: everywhere\n");
     return check + start + stop + runs;
+  }
+
+  /**
+   * Returns the monitor's YAML for a unit and a port. Distributions install {@code pg_isready} in
+   * /usr/bin, but the PostgreSQL project's own RPMs, whose units are named like {@code
+   * postgresql-17}, install it only in that version's directory.
+   */
+  private String monitorYamlFor(String unit, String port) {
+    Matcher rpm = POSTGRESQL_RPM_UNIT.matcher(unit);
+    String yaml = monitorYaml.replace("PORT", port);
+    return rpm.matches() ? yaml.replace("/usr/bin/", "/usr/pgsql-" + rpm.group(1) + "/bin/") : yaml;
   }
 }
