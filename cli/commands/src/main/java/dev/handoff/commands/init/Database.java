@@ -36,7 +36,7 @@ enum Database {
       # A recovery after a crash can take minutes. In return, a start that hangs delays a failover this long.
       start-timeout: 5m
       # The database gets this long to save its data before it is killed. In return, a hung database delays
-      # a failover this long, and self-fencing needs a beat timeout that is even longer.
+      # a failover this long, and self-fencing needs a heartbeat.timeout that is even longer.
       stop-timeout: 90s
       """;
 

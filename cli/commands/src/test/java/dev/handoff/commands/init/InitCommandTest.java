@@ -526,6 +526,13 @@ final class InitCommandTest {
     assertEquals(Duration.ofSeconds(90), database.stopTimeout());
   }
 
+  @Test
+  void theCommentOnADatabasesStopNamesTheKeyOfTheHeartbeatTimeout() throws Exception {
+    init("--cloud aws --node a,b --address elastic-ip --elected-by none --service mariadb");
+
+    assertTrue(Files.readString(folder.resolve("cluster.yaml")).contains("heartbeat.timeout"));
+  }
+
   /**
    * With postgresql-common 248, the unit is active after 60 s of a recovery; see
    * findings/postgresql-started-while-recovering.sh.
@@ -544,14 +551,16 @@ final class InitCommandTest {
     "postgresql@15-main --port 5433, /usr/bin/pg_isready, 5433",
     "postgresql-17.service, /usr/pgsql-17/bin/pg_isready, 5432"
   })
-  void aManagedPostgresqlIsMonitoredByAnAllowedPgIsready(String service, String program, String port) throws Exception {
+  void aManagedPostgresqlIsMonitoredByAnAllowedPgIsready(
+      String service, String program, String port) throws Exception {
     init("--cloud aws --node a,b --address elastic-ip --elected-by none --service " + service);
 
     List<String> command = List.of(program, "-h", "127.0.0.1", "-p", port);
     Service database = spec().groups().getFirst().services().getLast();
     assertEquals(new Monitor.Check.Command(command), database.monitors().getFirst().check());
     String variables = Files.readString(folder.resolve("terraform.tfvars"));
-    assertTrue(variables.contains(TerraformFiles.renderAllowedCommands(List.of(command))), variables);
+    assertTrue(
+        variables.contains(TerraformFiles.renderAllowedCommands(List.of(command))), variables);
   }
 
   @Test

@@ -77,8 +77,14 @@ record SubjectLine(
     return omitsGroup ? cluster : cluster + "/" + group;
   }
 
+  /**
+   * Returns the addresses as a singular phrase, so that the words after them, such as "is DOWN",
+   * are the same for any number of addresses.
+   */
   private String formatAddresses() {
-    return addresses.size() <= 2 ? String.join(", ", addresses) : formatFirstAddressAndCount();
+    return addresses.size() == 2
+        ? "%s (and %s)".formatted(addresses.getFirst(), addresses.getLast())
+        : formatFirstAddressAndCount();
   }
 
   private String formatFirstAddressAndCount() {

@@ -45,6 +45,13 @@ class SubjectLineTest {
   }
 
   @Test
+  void aSecondAddressIsNamedInParentheses() {
+    assertEquals(
+        "web: 203.0.113.10 (and 10.0.1.50) is served",
+        fitted("web", "web", List.of("203.0.113.10", "10.0.1.50"), "is served"));
+  }
+
+  @Test
   void manyAddressesAreCountedAfterTheFirst() {
     assertEquals(
         "nat: 203.0.113.30 +2 is DOWN",
