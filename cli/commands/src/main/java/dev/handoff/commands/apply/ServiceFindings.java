@@ -127,7 +127,9 @@ final class ServiceFindings {
         "%s cannot start on %s: %s%s"
             .formatted(service.name(), node, reason, bindFailureAdvice(group, service));
     if (blocksFirstStart(group, service, node)) {
-      errors.add("%s\n  %s waits: %s".formatted(problem, group.name(), FirstStart.adviceForWaitingOn(node)));
+      errors.add(
+          "%s\n  %s waits: %s"
+              .formatted(problem, group.name(), FirstStart.adviceForWaitingOn(node)));
     } else if (failsEverywhere || record.unproven().isAdded(service.name())) {
       errors.add(problem);
     } else if (group.isOptional(service.name())) {

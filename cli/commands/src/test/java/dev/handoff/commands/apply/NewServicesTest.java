@@ -177,6 +177,7 @@ final class NewServicesTest {
     var error = assertThrows(ClusterClientException.class, () -> applyFirst(SPEC));
 
     assertEquals(1, error.getExitCode());
-    assertTrue(String.valueOf(error.getMessage()).contains("'handoff standby node-a'"), error::getMessage);
+    assertTrue(
+        String.valueOf(error.getMessage()).contains("'handoff standby node-a'"), error::getMessage);
   }
 }

@@ -55,7 +55,8 @@ record Adoption(
             .filter(beat -> choice.node() == null || hasNoEverywhereServiceDown(beat))
             // Skip a node that the group would leave at once because of earlier failures, unless it
             // runs a program that must be stopped in an orderly handover.
-            .filter(beat -> choice.node() == null || group.hasExclusiveProgram() || !hasFailed(beat))
+            .filter(
+                beat -> choice.node() == null || group.hasExclusiveProgram() || !hasFailed(beat))
             .toList();
     List<String> reasonsToWait = reasonsToWait(candidates);
     for (Beat beat : liveness.heartbeats().toList()) {

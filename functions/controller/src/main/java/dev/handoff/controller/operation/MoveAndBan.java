@@ -64,8 +64,7 @@ final class MoveAndBan {
   private OperationResult moveToNode(GroupSpec spec, String node, @Nullable Lifetime lifetime) {
     String group = spec.name();
     Assignment assignment = request.record().group(group);
-    boolean isAlreadyOnNode =
-        node.equals(assignment.owner()) && assignment.isSettled(spec);
+    boolean isAlreadyOnNode = node.equals(assignment.owner()) && assignment.isSettled(spec);
     RuntimeConstraint requested =
         new RuntimeConstraint(
             group,

@@ -54,7 +54,8 @@ public final class MoveLimit {
       if (now.isBefore(until)
           && choiceWithHold != null
           && assignment.owner().equals(choiceWithHold.node())
-          && RequiredResources.areOptional(record.spec().group(group).orElseThrow(), choiceWithHold.inactive())) {
+          && RequiredResources.areOptional(
+              record.spec().group(group).orElseThrow(), choiceWithHold.inactive())) {
         next = limited.withEvent(now, new ClusterEvent.Held(group, hold));
       }
     }

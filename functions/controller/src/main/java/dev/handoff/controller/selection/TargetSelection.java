@@ -16,7 +16,6 @@ import dev.handoff.events.spec.Meta;
 import dev.handoff.events.spec.Monitor.OnFail;
 import dev.handoff.events.spec.Resource;
 import dev.handoff.placement.Placement;
-import dev.handoff.placement.PlacementResult.MemberPlacement;
 import dev.handoff.placement.PlacementResult.UnitPlacement;
 import java.time.Instant;
 import java.util.List;

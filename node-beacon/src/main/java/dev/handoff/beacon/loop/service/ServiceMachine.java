@@ -250,7 +250,9 @@ public final class ServiceMachine {
     boolean replacesLiveProcess =
         isNeededByClients && isDown() && health.wouldFailOverIfRestartDoesNotHelp();
     Purpose purpose =
-        isAddressMissing() ? Purpose.RESTORE : replacesLiveProcess ? Purpose.REPLACE : Purpose.START;
+        isAddressMissing()
+            ? Purpose.RESTORE
+            : replacesLiveProcess ? Purpose.REPLACE : Purpose.START;
     phase = starts.startService(purpose, nowNanos, out);
   }
 

@@ -87,7 +87,9 @@ final class Starts {
     long dueNanos = Nanos.after(launching.startedAtNanos(), timeout);
     long deadlineNanos = nowNanos < dueNanos ? dueNanos : Nanos.after(nowNanos, timeout);
     Duration shortened =
-        Collections.max(List.of(Duration.ofSeconds(timeout.toSeconds() / 3), MIN_TIME_AFTER_REPLACEMENT));
+        Collections.max(
+            List.of(
+                Duration.ofSeconds(timeout.toSeconds() / 3), MIN_TIME_AFTER_REPLACEMENT));
     long shortenedDeadlineNanos = Nanos.after(nowNanos, shortened);
     return launching.purpose() == Purpose.REPLACE && shortenedDeadlineNanos < deadlineNanos
         ? new Phase.Verifying(launching.task(), shortenedDeadlineNanos, shortened)

@@ -1,7 +1,7 @@
 package dev.handoff.simulation.node;
 
-import dev.handoff.events.spec.Monitor;
 import dev.handoff.events.spec.GroupSpec;
+import dev.handoff.events.spec.Monitor;
 import dev.handoff.events.spec.Service;
 import dev.handoff.simulation.fault.FaultKind;
 import java.util.List;

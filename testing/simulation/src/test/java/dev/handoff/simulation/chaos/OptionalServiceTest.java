@@ -142,7 +142,10 @@ final class OptionalServiceTest extends ScriptedCluster {
 
   @Test
   void aGroupWithNoServiceRunningStillPages() {
-    start(ON_OWNER.replace("20s}", "20s, critical: false}").replace("    outside-check: {tcp: 80}\n", ""));
+    start(
+        ON_OWNER
+            .replace("20s}", "20s, critical: false}")
+            .replace("    outside-check: {tcp: 80}\n", ""));
 
     breakService("a", 0);
 

@@ -97,7 +97,8 @@ final class ServerOutsideItsUnitTest extends ScriptedCluster {
   @Test
   void aRepairEndsTheWaitAlthoughALaterServiceIsAlreadyRunning() {
     ClusterSpec spec = boot(SPEC + "      worker: {type: systemd, unit: worker}\n");
-    Objects.requireNonNull(machines.get("a")).runsAlready(spec.groups().getFirst().services().getLast());
+    Objects.requireNonNull(machines.get("a"))
+        .runsAlready(spec.groups().getFirst().services().getLast());
     Runnable repair = applyFirstSpec(spec);
 
     repair.run();

@@ -168,7 +168,8 @@ class StartOrderTest extends OrderedCluster {
 
   @Test
   void anOrderThatIsNotMandatoryDoesNotWaitForAGroupThatWaitsForAStuckOne() {
-    startWithBrokenFs(spec(false, true, false).replace("db, mandatory: false", "db, mandatory: true"));
+    startWithBrokenFs(
+        spec(false, true, false).replace("db, mandatory: false", "db, mandatory: true"));
 
     assertEquals(List.of(), running("db"));
     assertEquals(List.of("a"), running("httpd"));
