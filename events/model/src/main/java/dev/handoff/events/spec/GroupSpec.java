@@ -128,30 +128,44 @@ public record GroupSpec(
     return false;
   }
 
-  /** Returns whether a node must be able to start this resource to take the group. */
+  /**
+   * Returns whether the group leaves a node on which Handoff cannot start this resource. That is
+   * never true of an {@linkplain #isOptional optional} resource.
+   */
   public boolean requiresResource(String resource) {
     ResourceOptions options = options(resource);
     return resource(resource).isPresent()
         && options.managed()
-        && !isOptional(resource)
+        && options.critical()
         && options.targetRole() == TargetRole.STARTED;
   }
 
   /**
-   * Returns whether the group can serve clients without this resource. That is the case if the
-   * resource and all later ones have {@code critical: false}, because a resource that does not run
-   * also keeps the later ones stopped. Returns false if the group has no such resource.
+   * Returns whether the group can serve clients without this resource. A service is optional if it
+   * and all later resources have {@code critical: false}, and those resources are then optional
+   * too, because they stop with it.
+   *
+   * <p>The group's first service and its first address are never optional, nor is anything before
+   * them, because no client is served without them.
    */
   public boolean isOptional(String resource) {
-    for (Resource candidate : resources.reversed()) {
-      if (options(candidate.name()).critical()) {
-        return false;
-      }
-      if (candidate.name().equals(resource)) {
-        return true;
+    List<Resource> needed = resourcesNeededByClients();
+    return resources.subList(needed.size(), resources.size()).stream()
+        .anyMatch(optional -> optional.name().equals(resource));
+  }
+
+  /** Returns the resources that are not {@linkplain #isOptional optional}, in start order. */
+  public List<Resource> resourcesNeededByClients() {
+    int end = resources.size();
+    for (int i = end - 1; i > 0 && !options(resources.get(i).name()).critical(); i--) {
+      List<Resource> earlier = resources.subList(0, i);
+      if (resources.get(i) instanceof Service
+          && earlier.stream().anyMatch(Service.class::isInstance)
+          && earlier.containsAll(addresses().stream().limit(1).toList())) {
+        end = i;
       }
     }
-    return false;
+    return resources.subList(0, end);
   }
 
   public List<Address> addresses() {

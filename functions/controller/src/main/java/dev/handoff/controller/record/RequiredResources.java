@@ -4,7 +4,6 @@ import dev.handoff.events.Beat;
 import dev.handoff.events.GroupReport;
 import dev.handoff.events.GroupReport.Progress;
 import dev.handoff.events.ResourceReport;
-import dev.handoff.events.spec.Address;
 import dev.handoff.events.spec.GroupSpec;
 import dev.handoff.events.spec.Resource;
 import dev.handoff.events.spec.Service;
@@ -17,27 +16,17 @@ public final class RequiredResources {
 
   /**
    * Returns the resources that must be up for a group to count as serving. These are the resources
-   * that the spec starts, up to the first {@linkplain GroupSpec#isOptional optional} service, or
-   * all resources if the spec stops the group.
-   *
-   * <p>The group's first service and first address are always required. A group whose services are
-   * all stopped does not serve, even if its addresses are assigned.
+   * that the spec starts and that are not {@linkplain GroupSpec#isOptional optional}, or all
+   * resources if the spec stops the group. A group whose services are all stopped counts as
+   * stopped, even if its addresses are assigned.
    */
   public static List<Resource> of(GroupSpec group) {
     if (isStoppedBySpec(group)) {
       return group.resources();
     }
     List<Resource> started = resourcesStartedBySpec(group);
-    for (int i = 0; i < started.size(); i++) {
-      List<Resource> earlier = started.subList(0, i);
-      if (started.get(i) instanceof Service service
-          && group.isOptional(service.name())
-          && hasService(earlier)
-          && hasAddress(earlier) == hasAddress(started)) {
-        return earlier;
-      }
-    }
-    return started;
+    List<Resource> needed = group.resourcesNeededByClients();
+    return needed.size() < started.size() ? needed : started;
   }
 
   /**
@@ -54,12 +43,9 @@ public final class RequiredResources {
     return of(group).stream().map(Resource::name).noneMatch(stopped::contains);
   }
 
-  /**
-   * Returns whether all of these resources are optional, and the group serves without them. This is
-   * also true of an empty list.
-   */
-  public static boolean areOptional(GroupSpec group, List<String> stopped) {
-    return stopped.stream().allMatch(group::isOptional) && servesWithout(group, stopped);
+  /** Returns whether all of these resources are optional. This is also true of an empty list. */
+  public static boolean areOptional(GroupSpec group, List<String> resources) {
+    return resources.stream().allMatch(group::isOptional);
   }
 
   /**
@@ -119,9 +105,5 @@ public final class RequiredResources {
 
   private static boolean hasService(List<Resource> resources) {
     return resources.stream().anyMatch(Service.class::isInstance);
-  }
-
-  private static boolean hasAddress(List<Resource> resources) {
-    return resources.stream().anyMatch(Address.class::isInstance);
   }
 }

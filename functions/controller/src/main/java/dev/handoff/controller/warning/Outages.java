@@ -220,7 +220,7 @@ record Outages(ClusterRecord record, Serving serving, ClusterLiveness liveness) 
     // usually ends within seconds.
     if (status.isServed() || isServedAccordingToOwner(group, status)) {
       return assignment.awaitingInspection().stream()
-          .filter(service -> !RequiredResources.servesWithout(group, List.of(service)))
+          .filter(service -> !group.isOptional(service))
           .map(service -> service + " has not started, because it may still run on another node")
           .findFirst();
     }

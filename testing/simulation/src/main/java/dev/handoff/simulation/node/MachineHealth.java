@@ -49,7 +49,7 @@ public final class MachineHealth {
 
   /** Returns the services that must work for a request to be answered: all but optional ones. */
   public static List<Service> servicesNeededByClients(GroupSpec group) {
-    return group.services().stream().filter(service -> !group.isOptional(service.name())).toList();
+    return group.withResources(group.resourcesNeededByClients()).services();
   }
 
   /** Whether these services answer here, behind the firewall. One that is being stopped does. */

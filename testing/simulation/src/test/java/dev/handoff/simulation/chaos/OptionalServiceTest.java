@@ -160,4 +160,14 @@ final class OptionalServiceTest extends ScriptedCluster {
 
     assertFalse(PlacementPreview.of(evidence()).couldTakeOver("web", "b"));
   }
+
+  @Test
+  void theOnlyServiceIsNotOptional() {
+    apply(boot(EVERYWHERE.replace("    outside-check: {tcp: 80}\n", "").replaceFirst(" *httpd: .*\n", "")));
+    pass(Duration.ofMinutes(1));
+
+    breakService("b", 0);
+
+    assertFalse(PlacementPreview.of(evidence()).couldTakeOver("web", "b"));
+  }
 }

@@ -122,7 +122,13 @@ final class ServerOutsideItsUnitTest extends ScriptedCluster {
 
   @Test
   void anOptionalServiceIsNotWaitedFor() {
-    applyFirstSpec(boot(SPEC.replace("everywhere", "everywhere, critical: false")));
+    String exporter = "      exporter: {type: systemd, unit: exporter, runs: everywhere, critical: false}\n";
+    ClusterSpec spec = boot(SPEC + exporter);
+    spec.addresses().forEach(address -> cloud.addresses().assign("c", address, "eni-1"));
+    begin("a", FaultKind.START_FAILS, 1);
+
+    apply(spec);
+    pass(Duration.ofMinutes(1));
 
     assertFalse(record().group("web").isNew());
   }
