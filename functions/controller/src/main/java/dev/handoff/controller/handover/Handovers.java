@@ -325,10 +325,12 @@ public final class Handovers {
     boolean isOrderStored =
         order != null && order.role() == Role.ACTIVE && order.epoch() == assignment.epoch();
     boolean isOverdue = isOrderStored && !context.now().isBefore(phase.deadline());
-    // Wait for optional services only until the deadline. They cannot make the start fail.
+    // Wait for optional services only if the handover may be meant to start them again, and then
+    // only until the deadline. They cannot make a start fail.
+    boolean waitsForOptional = startsStoppedResources(phase.handover()) && !isOverdue;
     boolean serving =
         isOwnerServing(context, assignment)
-            || (isOverdue && hasOwnerStartedRequiredServices(context, assignment));
+            || (!waitsForOptional && hasOwnerStartedRequiredServices(context, assignment));
     String failure = startFailureReason(context, assignment, isOverdue && !serving);
     if (failure != null) {
       var failed =
@@ -397,11 +399,21 @@ public final class Handovers {
         .isPresent();
   }
 
+  /**
+   * Returns whether the handover starts resources that no node was allowed to run, for example
+   * after their failures have expired.
+   */
+  private static boolean startsStoppedResources(Handover handover) {
+    return handover.cause() instanceof Cause.NodeEligible;
+  }
+
   private static Step completeHandover(
       HandoverContext context, Assignment assignment, Phase.Starting phase) {
-    if (!RequiredResources.servesWithout(context.group(), assignment.inactive())) {
+    if (!RequiredResources.servesWithout(context.group(), assignment.inactive())
+        || (startsStoppedResources(phase.handover())
+            && !RequiredResources.areStoppedBySpec(context.group(), assignment.inactive()))) {
       // Omit the OwnerChanged event, because it would announce that the group serves although a
-      // required resource is inactive.
+      // required resource is inactive, or that it has recovered although a service failed again.
       return markSettledOrPartiallyActive(context, assignment.withHold(null));
     }
     Handover handover = phase.handover();

@@ -170,4 +170,25 @@ final class OptionalServiceTest extends ScriptedCluster {
 
     assertFalse(PlacementPreview.of(evidence()).couldTakeOver("web", "b"));
   }
+
+  @Test
+  void itsRepeatedFailureIsNotAnnouncedAsARecovery() {
+    start(ON_OWNER);
+    breakService("a", EXPORTER);
+
+    pass(Duration.ofMinutes(30));
+
+    assertEquals(1, events(ClusterEvent.OwnerChanged.class).size());
+  }
+
+  @Test
+  void itsHungStartDoesNotHoldUpAHandover() {
+    start(ON_OWNER);
+    begin("b", FaultKind.START_HANGS, EXPORTER);
+
+    operate(OperatorCommand.Move.ordinary("web", "b", null));
+    pass(Duration.ofSeconds(40));
+
+    assertEquals("b", events(ClusterEvent.OwnerChanged.class).getLast().to());
+  }
 }
