@@ -192,11 +192,25 @@ final class ScoreTable {
 
   /**
    * Returns the end that a name in a constraint refers to, or -1 if there is none. As in the spec,
-   * the name of a group means that group, even if a member has the same name.
+   * the name of a group means that group, even if a member has the same name. A {@linkplain
+   * Unit#qualifiedName qualified name} means one member of one group.
    */
   int endNamed(String name) {
     int unit = unitNames.indexOf(name);
-    return unit >= 0 ? endOf(unit) : memberNames.indexOf(name);
+    if (unit >= 0) {
+      return endOf(unit);
+    }
+    int member = memberNames.indexOf(name);
+    return member >= 0 ? member : memberWithQualifiedName(name);
+  }
+
+  private int memberWithQualifiedName(String name) {
+    for (int member = 0; member < memberCount; member++) {
+      if (Unit.qualifiedName(unitNames.get(unitOf[member]), memberNames.get(member)).equals(name)) {
+        return member;
+      }
+    }
+    return -1;
   }
 
   String nameOf(int end) {

@@ -24,6 +24,14 @@ public record Unit(String name, int priority, List<Member> members, boolean isGr
     }
   }
 
+  /**
+   * Returns the name by which a constraint refers to one member of one group. The member's own name
+   * is ambiguous if the group has the same name, or if several groups share the member.
+   */
+  public static String qualifiedName(String group, String member) {
+    return group + "/" + member;
+  }
+
   public static Unit ofSingleResource(Member member) {
     return new Unit(member.name(), member.settings().meta().priority(), List.of(member), false);
   }

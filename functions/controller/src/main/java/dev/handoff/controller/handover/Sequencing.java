@@ -7,6 +7,7 @@ import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.controller.record.NodeRecord.Presence;
 import dev.handoff.controller.record.Phase;
 import dev.handoff.controller.record.Phase.Handover;
+import dev.handoff.controller.record.RequiredResources;
 import dev.handoff.events.Cause;
 import dev.handoff.events.GroupReport.Progress;
 import dev.handoff.events.ResourceReport;
@@ -55,12 +56,12 @@ public final class Sequencing {
     /**
      * Returns the resources of {@code first} that the dependent group needs. If the constraint
      * names a resource, these are that resource and the ones listed before it. Otherwise they are
-     * all resources of the group.
+     * all resources of the group that are not optional.
      */
     List<String> requiredResources() {
       List<String> all = first.resources().stream().map(Resource::name).toList();
       return order.first().equals(first.name())
-          ? all
+          ? all.subList(0, first.resourcesNeededByClients().size())
           : all.subList(0, all.indexOf(order.first()) + 1);
     }
 
@@ -194,9 +195,19 @@ public final class Sequencing {
             && (edge.first().exclusiveServices().isEmpty()
                 || reportedStateOf(liveness, first.owner(), edge.first())
                     .anyMatch(r ->
-                        r.progress() == Progress.ACTIVE
+                        hasStarted(r, edge)
                             && !isRequiredServiceStopped(r, edge.requiredResources())));
     return !runs;
+  }
+
+  /**
+   * Returns whether the predecessor's owner reports that it has started the group. Optional
+   * services count only if the constraint names one.
+   */
+  private static boolean hasStarted(Holders.ReportedState report, Edge edge) {
+    return edge.requiredResources().stream().anyMatch(edge.first()::isOptional)
+        ? report.progress() == Progress.ACTIVE
+        : RequiredResources.areReportedStarted(edge.first(), report.beat());
   }
 
   /**

@@ -12,6 +12,7 @@ import dev.handoff.placement.AttributeCondition;
 import dev.handoff.placement.PlacementConstraint;
 import dev.handoff.placement.PlacementConstraint.OnNode;
 import dev.handoff.placement.PlacementConstraint.Origin;
+import dev.handoff.placement.Unit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -88,13 +89,31 @@ record ConstraintsInForce(
           new PlacementConstraint.Colocation(
               id,
               colocation.group(),
-              colocation.with(),
+              colocation.score().isInfinity() || colocation.score().isMinusInfinity()
+                  ? withoutOptionalServices(colocation.with())
+                  : colocation.with(),
               colocation.score(),
               dependentInfluencesPrimary(colocation));
       case Constraint.Order order ->
           new PlacementConstraint.Order(
-              id, order.first(), order.then(), order.mandatory(), order.isSymmetrical());
+              id, withoutOptionalServices(order.first()), order.then(), order.mandatory(), order.isSymmetrical());
     };
+  }
+
+  /**
+   * Returns the name that placement gets for a group or resource on which another depends. A
+   * dependency on a group needs the group's last resource, as in Pacemaker. If that resource is
+   * optional, the result names the last resource that is not, so that a failed optional service
+   * stops no other group.
+   */
+  private String withoutOptionalServices(String groupOrResource) {
+    return record
+        .spec()
+        .group(groupOrResource)
+        .filter(group -> group.isOptional(group.resources().getLast().name()))
+        .map(group ->
+            Unit.qualifiedName(group.name(), group.resourcesNeededByClients().getLast().name()))
+        .orElse(groupOrResource);
   }
 
   /**

@@ -113,7 +113,7 @@ final class OrderObeyed implements Invariant {
     }
     List<Handover> all = handovers.getOrDefault(order.first(), List.of());
     int latest = (int) all.stream().filter(other -> other.atNanos() <= own.atNanos()).count() - 1;
-    List<String> needed = instances(order.first(), truth);
+    List<String> needed = neededInstances(order.first(), truth);
     if (latest >= 0
         && !needed.isEmpty()
         && all.stream().skip(latest).noneMatch(handover -> cameUp(handover, needed, truth))) {
@@ -168,6 +168,15 @@ final class OrderObeyed implements Invariant {
         .filter(handover -> order != null && handover.epoch() == order.epoch())
         .findFirst()
         .orElse(null);
+  }
+
+  /** Returns what must run before a group that is ordered after this one may start. */
+  private static List<String> neededInstances(String group, GroundTruth truth) {
+    return Objects.requireNonNull(truth.intent()).spec().group(group).stream()
+        .map(spec -> spec.withResources(spec.resourcesNeededByClients()))
+        .flatMap(spec -> spec.controlledServices().stream())
+        .map(NodeGroundTruth::instance)
+        .toList();
   }
 
   /** Returns what the owner of a group starts and stops. */

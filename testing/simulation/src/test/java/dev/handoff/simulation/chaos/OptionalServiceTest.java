@@ -1,5 +1,7 @@
 package dev.handoff.simulation.chaos;
 
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.ParameterizedTest;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -190,5 +192,55 @@ final class OptionalServiceTest extends ScriptedCluster {
     pass(Duration.ofSeconds(40));
 
     assertEquals("b", events(ClusterEvent.OwnerChanged.class).getLast().to());
+  }
+
+  /** Returns a spec in which the group db depends on the group that has the optional service. */
+  private static String withDependentGroup(String constraint, String groupName) {
+    return (ON_OWNER
+            + """
+              db: {resources: {store: {type: systemd, unit: store, start-timeout: 20s}}}
+            constraints: [{%s}]
+            """
+                .formatted(constraint))
+        .replace("web", groupName);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          type: order, first: web, then: db                        | web
+          type: colocation, group: db, with: web, score: INFINITY  | web
+          type: colocation, group: db, with: web, score: INFINITY  | httpd
+          """)
+  void itsFailureLeavesADependentGroupAlone(String constraint, String groupName) {
+    start(withDependentGroup(constraint, groupName));
+    int handovers = events(ClusterEvent.HandoverBegun.class).size();
+
+    breakService("a", EXPORTER);
+
+    assertEquals(1, running("store").size());
+    assertEquals(handovers, events(ClusterEvent.HandoverBegun.class).size());
+  }
+
+  @Test
+  void aDependentGroupDoesNotWaitForItsHungStart() {
+    start(withDependentGroup("type: order, first: web, then: db", "web"));
+    begin("b", FaultKind.START_HANGS, EXPORTER);
+
+    powerOff("a");
+
+    assertEquals(List.of("b"), running("store"));
+    assertEquals(List.of(), pages());
+  }
+
+  @Test
+  void aGroupThatDependsOnTheServiceItselfStopsWithIt() {
+    start(withDependentGroup("type: order, first: exporter, then: db", "web"));
+
+    breakService("a", EXPORTER);
+
+    assertEquals(List.of(), running("store"));
   }
 }
