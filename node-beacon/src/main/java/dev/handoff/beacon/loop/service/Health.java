@@ -37,6 +37,12 @@ final class Health {
   /** Whether the latest failure was that of a monitor, while the service's process kept running. */
   private boolean failedWhileAlive;
 
+  /** When the monitors began to verify the latest start. */
+  private long verifyingSinceNanos;
+
+  /** The least time that the monitors have needed to pass after a start, or null if unknown. */
+  private @Nullable Duration shortestWarmUp;
+
   Health(FailureRecord record) {
     failures = new FailureTracker(record);
   }
@@ -97,6 +103,28 @@ final class Health {
   void onFoundRunning(Service spec, long nowNanos) {
     markHealthy();
     monitors.startMonitoring(spec.monitors(), nowNanos);
+  }
+
+  /** Starts the monitors of a service whose start action has just finished. */
+  void startVerifying(Service spec, long nowNanos) {
+    verifyingSinceNanos = nowNanos;
+    monitors.startVerifying(spec.monitors(), nowNanos);
+  }
+
+  /** Records that the monitors have passed for the first time since the service was started. */
+  void recordWarmUp(long nowNanos) {
+    Duration warmUp = Duration.ofNanos(nowNanos - verifyingSinceNanos);
+    if (shortestWarmUp == null || warmUp.compareTo(shortestWarmUp) < 0) {
+      shortestWarmUp = warmUp;
+    }
+  }
+
+  /**
+   * Returns the least time that the monitors have needed to pass after a start, or zero if this
+   * beacon has not started the service yet. Longer starts may have been slowed by a fault.
+   */
+  Duration shortestWarmUp() {
+    return shortestWarmUp == null ? Duration.ZERO : shortestWarmUp;
   }
 
   /** Marks the service as healthy. */

@@ -27,7 +27,7 @@ final class Monitoring {
    * monitors have until the given phase's deadline to pass.
    */
   Phase verifyStart(Phase.Verifying verifying, long nowNanos) {
-    health.monitors().startVerifying(definition.current().monitors(), nowNanos);
+    health.startVerifying(definition.current(), nowNanos);
     return transitionToRunningIfHealthy(verifying, nowNanos);
   }
 
@@ -188,7 +188,13 @@ final class Monitoring {
   }
 
   private Phase transitionToRunningIfHealthy(Phase.Monitored phase, long nowNanos) {
-    return health.monitors().allOk() ? transitionToRunning(phase, nowNanos) : phase;
+    if (!health.monitors().allOk()) {
+      return phase;
+    }
+    if (phase instanceof Phase.Verifying) {
+      health.recordWarmUp(nowNanos);
+    }
+    return transitionToRunning(phase, nowNanos);
   }
 
   private Phase transitionToRunning(Phase.Monitored phase, long nowNanos) {

@@ -77,19 +77,18 @@ final class Starts {
    * Returns the phase in which the monitors verify a finished start action. They get the rest of
    * the start timeout to pass, or a full new timeout if the action was allowed to run beyond it.
    *
-   * <p>After a live process was replaced, they get at most a third of the timeout, but not less
-   * than {@link #MIN_TIME_AFTER_REPLACEMENT}. The process had not crashed, so the cause of its
-   * failure often outlasts the restart, and the group should fail over soon. If the group has no
-   * other node, the new process keeps running and may still pass.
+   * <p>After a live process was replaced, they get only a third of the timeout, because the cause
+   * of such a failure often outlasts the restart, and the group should then fail over soon. If the
+   * group has no other node, the new process keeps running and may still pass. The monitors always
+   * get {@link #MIN_TIME_AFTER_REPLACEMENT}, and twice the time that they are known to need.
    */
   private Phase.Verifying planVerification(Phase.Launching launching, long nowNanos) {
     Duration timeout = launching.timeout(definition.current());
     long dueNanos = Nanos.after(launching.startedAtNanos(), timeout);
     long deadlineNanos = nowNanos < dueNanos ? dueNanos : Nanos.after(nowNanos, timeout);
-    Duration shortened =
-        Collections.max(
-            List.of(
-                Duration.ofSeconds(timeout.toSeconds() / 3), MIN_TIME_AFTER_REPLACEMENT));
+    Duration third = Duration.ofSeconds(timeout.toSeconds() / 3);
+    Duration twiceWarmUp = Duration.ofSeconds(2 * health.shortestWarmUp().toSeconds());
+    Duration shortened = Collections.max(List.of(third, twiceWarmUp, MIN_TIME_AFTER_REPLACEMENT));
     long shortenedDeadlineNanos = Nanos.after(nowNanos, shortened);
     return launching.purpose() == Purpose.REPLACE && shortenedDeadlineNanos < deadlineNanos
         ? new Phase.Verifying(launching.task(), shortenedDeadlineNanos, shortened)

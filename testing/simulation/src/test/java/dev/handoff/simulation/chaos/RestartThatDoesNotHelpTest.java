@@ -148,4 +148,16 @@ final class RestartThatDoesNotHelpTest extends ScriptedCluster {
 
     assertEquals(List.of(), failedStarts());
   }
+
+  @Test
+  void anApplicationThatIsKnownToBeSlowKeepsItsTime() {
+    isSlow = true;
+    start(SPEC);
+    starts.clear();
+
+    fault("a", FaultKind.SERVICE_FAILS);
+
+    assertEquals(List.of("a"), starts);
+    assertEquals(List.of(), failedStarts());
+  }
 }
