@@ -11,6 +11,7 @@ import dev.handoff.controller.record.Assignment;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.controller.record.Phase;
 import dev.handoff.controller.record.Phase.Handover;
+import dev.handoff.controller.record.RuntimeConstraint;
 import dev.handoff.events.Beat;
 import dev.handoff.events.Cause;
 import dev.handoff.events.ClusterEvent;
@@ -139,7 +140,12 @@ record Adoption(
    * unit from starting. Returns false once an operator has sent the group away from the node.
    */
   private boolean mayServeOutsideItsUnit(Beat beat) {
+    boolean isMovedElsewhere =
+        record.constraints().stream()
+            .filter(c -> c.kind() == RuntimeConstraint.Kind.MOVE && c.group().equals(group.name()))
+            .anyMatch(move -> !move.isOn(beat.node()));
     return countAddressesAt(beat.node()) > 0
+        && !isMovedElsewhere
         && !Eligibility.isExcludedBySpecOrOperator(record, group, beat.node());
   }
 

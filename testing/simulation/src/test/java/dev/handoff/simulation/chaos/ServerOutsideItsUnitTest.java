@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.handoff.controller.TestRecords;
 import dev.handoff.controller.port.Addresses.Place;
+import dev.handoff.events.OperatorCommand;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.simulation.fault.FaultKind;
 import dev.handoff.simulation.invariant.Fact;
@@ -78,6 +79,16 @@ final class ServerOutsideItsUnitTest extends ScriptedCluster {
     applyFirstSpec(boot(SPEC));
 
     operate(TestRecords.standby("a"));
+    pass(Duration.ofSeconds(20));
+
+    assertEquals(new Place.AtNode("b"), placeOfAddress());
+  }
+
+  @Test
+  void aMoveToAnotherNodeEndsTheWait() {
+    applyFirstSpec(boot(SPEC));
+
+    operate(OperatorCommand.Move.ordinary("web", "b", null));
     pass(Duration.ofSeconds(20));
 
     assertEquals(new Place.AtNode("b"), placeOfAddress());
