@@ -96,7 +96,11 @@ record ConstraintsInForce(
               dependentInfluencesPrimary(colocation));
       case Constraint.Order order ->
           new PlacementConstraint.Order(
-              id, withoutOptionalServices(order.first()), order.then(), order.mandatory(), order.isSymmetrical());
+              id,
+              withoutOptionalServices(order.first()),
+              order.then(),
+              order.mandatory(),
+              order.isSymmetrical());
     };
   }
 

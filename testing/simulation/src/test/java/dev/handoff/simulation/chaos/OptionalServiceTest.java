@@ -1,7 +1,5 @@
 package dev.handoff.simulation.chaos;
 
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.ParameterizedTest;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -20,6 +18,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** A service that has {@code critical: false}, like all after it, bars no node and pages nobody. */
 final class OptionalServiceTest extends ScriptedCluster {
@@ -165,7 +165,11 @@ final class OptionalServiceTest extends ScriptedCluster {
 
   @Test
   void theOnlyServiceIsNotOptional() {
-    apply(boot(EVERYWHERE.replace("    outside-check: {tcp: 80}\n", "").replaceFirst(" *httpd: .*\n", "")));
+    apply(
+        boot(
+            EVERYWHERE
+                .replace("    outside-check: {tcp: 80}\n", "")
+                .replaceFirst(" *httpd: .*\n", "")));
     pass(Duration.ofMinutes(1));
 
     breakService("b", 0);

@@ -133,7 +133,8 @@ final class ServerOutsideItsUnitTest extends ScriptedCluster {
 
   @Test
   void anOptionalServiceIsNotWaitedFor() {
-    String exporter = "      exporter: {type: systemd, unit: exporter, runs: everywhere, critical: false}\n";
+    String exporter =
+        "      exporter: {type: systemd, unit: exporter, runs: everywhere, critical: false}\n";
     ClusterSpec spec = boot(SPEC + exporter);
     spec.addresses().forEach(address -> cloud.addresses().assign("c", address, "eni-1"));
     begin("a", FaultKind.START_FAILS, 1);
