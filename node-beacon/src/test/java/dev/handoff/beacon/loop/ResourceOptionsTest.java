@@ -5,8 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.handoff.beacon.Plans;
 import dev.handoff.events.Role;
+import dev.handoff.events.spec.ResourceOptions;
 import dev.handoff.events.spec.Service;
 import java.time.Duration;
+import java.util.function.UnaryOperator;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -24,6 +26,19 @@ class ResourceOptionsTest {
     world.run(Duration.ofSeconds(2));
 
     assertEquals("FAILED 1", world.progress());
+  }
+
+  @Test
+  void givesUpOnlyAnOptionalServiceAtItsThreshold() {
+    UnaryOperator<ResourceOptions> optional =
+        o -> Plans.threshold(1).apply(new ResourceOptions(o.meta(), o.targetRole(), true, false));
+    LoopHarness world = LoopHarness.active(Plans.of("1", "web", optional, DB, WEB));
+    world.done.clear();
+
+    world.crash("web");
+    world.run(Duration.ofMinutes(1));
+
+    assertEquals("stop web", world.steps());
   }
 
   @Test

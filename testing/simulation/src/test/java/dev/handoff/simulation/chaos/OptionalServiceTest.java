@@ -12,9 +12,7 @@ import dev.handoff.events.OperatorCommand;
 import dev.handoff.events.Warning;
 import dev.handoff.events.WarningKind;
 import dev.handoff.simulation.fault.FaultKind;
-import dev.handoff.simulation.invariant.Fact;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
@@ -43,17 +41,6 @@ final class OptionalServiceTest extends ScriptedCluster {
       """;
 
   private static final String ON_OWNER = EVERYWHERE.replace(", runs: everywhere", "");
-
-  private final List<String> stopsOfHttpd = new ArrayList<>();
-
-  @Override
-  void observe(Fact fact) {
-    if (fact instanceof Fact.ServiceChanged(_, String node, String service, boolean runs)
-        && service.equals("httpd")
-        && !runs) {
-      stopsOfHttpd.add(node);
-    }
-  }
 
   /** Crashes a service and keeps it from starting again. */
   private void breakService(String node, int service) {
@@ -109,15 +96,6 @@ final class OptionalServiceTest extends ScriptedCluster {
     breakService("a", EXPORTER);
 
     assertEquals(List.of(), pages());
-  }
-
-  @Test
-  void itsFailureStopsNoOtherServiceWithWhenAllFailStop() {
-    start(ON_OWNER + "defaults: {when-all-fail: stop}");
-
-    breakService("a", EXPORTER);
-
-    assertEquals(List.of(), stopsOfHttpd);
   }
 
   @Test

@@ -210,10 +210,11 @@ final class UnprovenTest extends ScriptedCluster {
   }
 
   @Test
-  void aServiceThatWaitsForAMistypedMonitorPages() {
+  void aServiceThatWaitsForAMistypedMonitorPagesWithoutDelay() {
     startAndMistypeMonitor(", " + EXPORTER);
 
-    fault("a", FaultKind.NODE_CRASH);
+    operate(OperatorCommand.Move.ordinary("web", "b", null));
+    pass(Duration.ofSeconds(58));
 
     assertEquals(WarningKind.GROUP_DOWN, criticalWarnings().getFirst().kind());
   }
