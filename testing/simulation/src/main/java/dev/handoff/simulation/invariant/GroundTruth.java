@@ -279,10 +279,15 @@ public final class GroundTruth {
 
   /** Returns the longest such time of the specs, and of the node's own plans, since then. */
   private Duration longest(Function<BeatSpec, Duration> time, String node, long sinceNanos) {
-    return Stream.concat(timings.since(sinceNanos), node(node).timings().since(sinceNanos))
+    return beatSettingsSince(node, sinceNanos)
         .map(time)
         .max(Duration::compareTo)
         .orElse(time.apply(spec.beat()));
+  }
+
+  /** Returns the heartbeat settings of the specs, and of the node's own plans, since then. */
+  Stream<BeatSpec> beatSettingsSince(String node, long sinceNanos) {
+    return Stream.concat(timings.since(sinceNanos), node(node).timings().since(sinceNanos));
   }
 
   /** Whether the wall clock of a node, or those of the functions, were wrong since then. */

@@ -2,6 +2,7 @@ package dev.handoff.simulation.invariant;
 
 import dev.handoff.events.Alert;
 import dev.handoff.events.OperatorCommand;
+import dev.handoff.events.spec.BeatSpec;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.GroupSpec;
 import dev.handoff.events.spec.Service;
@@ -38,8 +39,20 @@ final class ServedDuringFaults implements Invariant {
 
     boolean counted;
 
-    Wait(String group) {
+    /**
+     * The slowest heartbeat settings that a node with the address may have followed during the
+     * wait. A silent node may have read any plan since its last heartbeat, so the controller must
+     * give it the longest of their timeouts.
+     */
+    BeatSpec beat;
+
+    Wait(String group, BeatSpec beat) {
       this.group = group;
+      this.beat = beat;
+    }
+
+    void includeBeat(BeatSpec other) {
+      beat = other.timeout().compareTo(beat.timeout()) > 0 ? other : beat;
     }
   }
 
@@ -101,7 +114,14 @@ final class ServedDuringFaults implements Invariant {
     }
     GroupSpec group = intent.spec().group(request.group()).orElseThrow();
     long nowNanos = violations.nowNanos();
-    Wait wait = waits.computeIfAbsent(request.address(), _ -> new Wait(group.name()));
+    Wait wait =
+        waits.computeIfAbsent(request.address(), _ -> new Wait(group.name(), intent.spec().beat()));
+    if (request.node() != null) {
+      long heardNanos = truth.node(request.node()).lastArrivalNanos();
+      truth.beatSettingsSince(request.node(), heardNanos).forEach(wait::includeBeat);
+    }
+    ClusterSpec timed =
+        wait.beat.equals(intent.spec().beat()) ? intent.spec() : intent.spec().withBeat(wait.beat);
     boolean cutOff = GatewayRules.isCutOff(group, request.node(), truth);
     boolean firewalled = request.dropped() && !cutOff;
     boolean hidden = request.hidden() || (firewalled && !dropped.canBeSeen(request, truth));
@@ -124,14 +144,14 @@ final class ServedDuringFaults implements Invariant {
 
     long untoldNanos = Math.max(Math.max(seenNanos, wait.knownNanos), trouble.alertsUntilNanos());
     Duration untold = Duration.ofNanos(nowNanos - untoldNanos);
-    if (intent.spec().topic() != null && untold.compareTo(Bounds.alert(intent.spec(), group)) > 0) {
+    if (intent.spec().topic() != null && untold.compareTo(Bounds.alert(timed, group)) > 0) {
       violations.report(
           "%s is not served, and for %s no critical alert has said so"
               .formatted(request.address(), untold));
     }
 
     Duration bound =
-        Bounds.failover(intent.spec(), group)
+        Bounds.failover(timed, group)
             .plus(trouble.wasSlowSince(request.sinceNanos()) ? Bounds.SLOW_CLOUD : Duration.ZERO);
     long dueNanos = nowNanos - bound.toNanos();
     long ableNanos = Math.max(seenNanos, Math.max(trouble.blockedUntilNanos(), reappliedNanos));

@@ -9,6 +9,7 @@ import dev.handoff.events.Alert;
 import dev.handoff.events.Cause;
 import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.OperatorCommand;
+import dev.handoff.events.spec.BeatSpec;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.simulation.fault.Fault;
 import dev.handoff.simulation.fault.FaultKind;
@@ -37,6 +38,17 @@ class ServedDuringFaultsTest {
     waits(170);
 
     assertTrue(cluster.broken().getFirst().contains("no critical alert"));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"node-a, true", "node-b, false"})
+  void aSlowerPlanExtendsTheLimitOnlyIfTheOwnerFollowsIt(String node, boolean isInTime) {
+    var slow = new BeatSpec(Duration.ofSeconds(2), Duration.ofMinutes(1), null);
+    cluster.truth.node(node).timings().set(slow, cluster.nowNanos);
+
+    waits(170);
+
+    assertEquals(isInTime, cluster.broken().isEmpty());
   }
 
   @Test
