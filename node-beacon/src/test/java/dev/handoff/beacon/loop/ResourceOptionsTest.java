@@ -8,8 +8,8 @@ import dev.handoff.events.Role;
 import dev.handoff.events.spec.ResourceOptions;
 import dev.handoff.events.spec.Service;
 import java.time.Duration;
-import java.util.function.UnaryOperator;
 import java.util.List;
+import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 
 /** A service's options override those of its group. */
