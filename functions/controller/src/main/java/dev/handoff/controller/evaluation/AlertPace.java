@@ -50,8 +50,8 @@ final class AlertPace {
   }
 
   /**
-   * Returns the times of the alerts in the last {@link #WINDOW}. Whoever sends an alert extends the
-   * list that it has read, so the longer list is the more complete one.
+   * Returns the times of the alerts in the last {@link #WINDOW}. Each evaluation adds its alerts to
+   * the list that it has read, so the longer list is the more complete one.
    */
   private List<Instant> recentSends(Alerting stored, Instant now) {
     List<Instant> known = withinWindow(sends, now);
