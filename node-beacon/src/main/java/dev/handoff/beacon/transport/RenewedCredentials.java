@@ -25,8 +25,8 @@ import org.slf4j.Logger;
 public final class RenewedCredentials<T> {
 
   /**
-   * How often credentials are fetched from the SDK. The SDK returns cached credentials until a
-   * renewal is due.
+   * How often credentials are fetched. On AWS, each fetch asks the metadata service, so that
+   * revoked credentials are soon replaced. Oracle's SDK returns its token until a renewal is due.
    */
   public static final Duration CHECK_INTERVAL = Duration.ofSeconds(10);
 

@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.net.URI;
 import java.time.Duration;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
+import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
 import software.amazon.awssdk.auth.credentials.AwsCredentials;
@@ -127,19 +128,8 @@ final class BeaconSdk {
   }
 
   private static AwsCredentialsProvider createInstanceRoleProvider(URI metadataUrl, Logger log) {
-    AwsCredentialsProvider roleProvider =
-        InstanceProfileCredentialsProvider.builder()
-            .endpoint(metadataUrl.toString())
-            .profileFile(PROFILE)
-            .profileName(PROFILE_NAME)
-            .build();
     RenewedCredentials<AwsCredentials> renewed =
-        new RenewedCredentials<>(
-            () -> fetchCredentials(roleProvider, metadataUrl),
-            null,
-            CREDENTIALS_TIMEOUT,
-            System::nanoTime,
-            log);
+        createRoleCredentials(metadataUrl, System::nanoTime, log);
     return () -> {
       try {
         return renewed.get();
@@ -149,9 +139,29 @@ final class BeaconSdk {
     };
   }
 
-  private static AwsCredentials fetchCredentials(
-      AwsCredentialsProvider roleProvider, URI metadataUrl) throws IOException {
-    try {
+  /**
+   * Returns the only cache of the credentials of the instance's role.
+   *
+   * @param nanoClock a monotonic clock
+   */
+  static RenewedCredentials<AwsCredentials> createRoleCredentials(
+      URI metadataUrl, LongSupplier nanoClock, Logger log) {
+    return new RenewedCredentials<>(
+        () -> fetchCredentials(metadataUrl), null, CREDENTIALS_TIMEOUT, nanoClock, log);
+  }
+
+  /**
+   * Asks the metadata service for the instance's credentials. Each call builds a new provider,
+   * because a provider keeps its credentials for hours, even if they have been revoked or the
+   * instance has another role.
+   */
+  private static AwsCredentials fetchCredentials(URI metadataUrl) throws IOException {
+    try (InstanceProfileCredentialsProvider roleProvider =
+        InstanceProfileCredentialsProvider.builder()
+            .endpoint(metadataUrl.toString())
+            .profileFile(PROFILE)
+            .profileName(PROFILE_NAME)
+            .build()) {
       return roleProvider.resolveCredentials();
     } catch (SdkException e) {
       throw new IOException(
