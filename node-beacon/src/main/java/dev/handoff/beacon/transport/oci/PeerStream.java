@@ -19,20 +19,23 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Base64;
 import java.util.Map;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Reads the latest heartbeat from a peer's single-partition stream.
  *
- * <p>The first cursor starts a few seconds in the past, and further back if it finds nothing. The
+ * <p>The reader searches for the latest heartbeat with a cursor that starts a few seconds in the
+ * past, and further back if it finds nothing. It then follows the stream with that cursor. The
  * cursor advances only after several messages, so that most reads repeat the same request and can
- * reuse its signature ({@link CachedSignatureGet}). Cursors expire after five minutes, and the
- * service then returns 400. A new cursor starts after the last message seen.
+ * reuse its signature ({@link CachedSignatureGet}).
+ *
+ * <p>If the cursor has expired or has fallen far behind, the reader forgets what it has read, and
+ * searches again. It never resumes at a saved offset: the stream is not read while the peer link is
+ * healthy, and meanwhile the message at that offset may have expired.
  *
  * <p>A read usually makes only one call, because all readers of a partition share a limit of five
- * calls per second. An oversized backlog is skipped, because only the latest heartbeat matters.
+ * calls per second.
  */
 final class PeerStream {
 
@@ -41,12 +44,6 @@ final class PeerStream {
    * found.
    */
   private static final Duration INITIAL_LOOKBACK = Duration.ofSeconds(15);
-
-  /**
-   * How far in the past reading resumes when a backlog is skipped. A live peer has written within
-   * this time, even if it sends heartbeats rarely.
-   */
-  private static final Duration BACKLOG_LOOKBACK = Duration.ofMinutes(1);
 
   /**
    * The maximum number of times that the lookback is doubled. This reaches back about a quarter of
@@ -90,49 +87,48 @@ final class PeerStream {
   private final URI url;
   private final String key;
   private final LongSupplier nanoClock;
-  private final AtomicReference<Position> position = new AtomicReference<>(Position.initial());
+
+  /**
+   * The position that the latest read has reached. Reads may overlap, and any of them may be saved
+   * last. That is harmless, because reading from an earlier position only repeats some messages.
+   */
+  private volatile Position position = Position.INITIAL;
 
   /**
    * The reader's position in the stream.
    *
    * @param request the request for the next read, or null if there is no cursor
    * @param cursorSinceNanos when the cursor was created or advanced, in nanoseconds
-   * @param offset the offset of the latest message, or -1 if none has been read
-   * @param beat the heartbeat in that message, or null if it is missing or malformed
-   * @param searchCount the number of lookback periods that were searched without finding a message
+   * @param beat the heartbeat in the latest message that was read, or null if there is no such
+   *     message or it is malformed
+   * @param lookbackDoublings how often the search has doubled its lookback, or {@link
+   *     #MAX_LOOKBACK_DOUBLINGS} once a message was found, which also ends the search
    */
   private record Position(
       @Nullable CachedSignatureGet request,
       long cursorSinceNanos,
-      long offset,
       @Nullable PeerBeat beat,
-      int searchCount) {
+      int lookbackDoublings) {
 
-    /** Returns the position before anything has been read from the stream. */
-    static Position initial() {
-      return new Position(null, 0, -1, null, 0);
-    }
+    /** The position at which a search starts. */
+    static final Position INITIAL = new Position(null, 0, null, 0);
 
     Position withCursor(CachedSignatureGet cursorRequest, long nowNanos) {
-      return new Position(cursorRequest, nowNanos, offset, beat, searchCount);
+      return new Position(cursorRequest, nowNanos, beat, lookbackDoublings);
     }
 
-    Position withoutCursor() {
-      return new Position(null, cursorSinceNanos, offset, beat, searchCount);
+    /** Returns a copy that has read a message with this heartbeat, and so has ended its search. */
+    Position withMessage(@Nullable PeerBeat latestBeat) {
+      return new Position(request, cursorSinceNanos, latestBeat, MAX_LOOKBACK_DOUBLINGS);
     }
 
-    /**
-     * Returns a copy whose next read looks twice as far back, for use when no message was found. At
-     * the maximum lookback, the copy keeps the current cursor.
-     */
+    /** Returns a position whose next read looks twice as far back. */
     Position withWiderSearch() {
-      boolean isAtMaxLookback = searchCount >= MAX_LOOKBACK_DOUBLINGS;
-      return new Position(
-          isAtMaxLookback ? request : null, cursorSinceNanos, offset, beat, searchCount + 1);
+      return new Position(null, 0, null, lookbackDoublings + 1);
     }
 
     boolean isSearchComplete() {
-      return offset >= 0 || searchCount > MAX_LOOKBACK_DOUBLINGS;
+      return lookbackDoublings >= MAX_LOOKBACK_DOUBLINGS;
     }
   }
 
@@ -163,69 +159,72 @@ final class PeerStream {
   }
 
   /**
-   * Reads the stream's new messages, and returns the latest heartbeat found so far. A long backlog
-   * may take several reads.
+   * Reads the stream's new messages, and returns the heartbeat in its last message.
    *
-   * @return the heartbeat, or null if it is missing or malformed
-   * @throws StoreUnavailableException if the latest heartbeat cannot be determined
+   * @return the heartbeat, or null if it is missing or malformed. Also null if this read has not
+   *     reached the last message, because the search or a backlog can take several reads
+   * @throws StoreUnavailableException if a call fails
    * @throws InaccessibleStreamException if the stream does not exist or this node may not read it
    */
   @Nullable PeerBeat readLatestBeat()
       throws StoreUnavailableException, InaccessibleStreamException {
     try {
-      return saveFurthestPosition(readMessages(position.get())).beat;
+      return readToEndOfStream();
     } catch (IOException | JsonParseException | IllegalStateException e) {
       throw new StoreUnavailableException("the heartbeats of " + key + " at " + url + ": " + e, e);
     }
   }
 
-  /**
-   * Saves a read position unless a concurrent read has got further, and returns the further of the
-   * two.
-   */
-  private Position saveFurthestPosition(Position candidate) {
-    return position.accumulateAndGet(
-        candidate, (saved, fresh) -> saved.offset > fresh.offset ? saved : fresh);
+  private @Nullable PeerBeat readToEndOfStream()
+      throws IOException, StoreUnavailableException, InaccessibleStreamException {
+    Position current = position;
+    if (current.request != null
+        && nanoClock.getAsLong() - current.cursorSinceNanos > MAX_CURSOR_AGE.toNanos()) {
+      current = Position.INITIAL;
+    }
+    for (int i = 0; i < MAX_CALLS_PER_READ; i++) {
+      Progress progress = readOnePage(current);
+      current = progress.position;
+      position = current;
+      if (progress.isAtEnd) {
+        return current.beat;
+      }
+    }
+    return null;
   }
 
-  private Position readMessages(Position from)
+  /**
+   * The result of one request for messages.
+   *
+   * @param isAtEnd whether the position's heartbeat is known to be the latest
+   */
+  private record Progress(Position position, boolean isAtEnd) {}
+
+  private Progress readOnePage(Position from)
       throws IOException, StoreUnavailableException, InaccessibleStreamException {
-    boolean isCursorStale =
-        nanoClock.getAsLong() - from.cursorSinceNanos > MAX_CURSOR_AGE.toNanos();
-    Position current = isCursorStale ? from.withoutCursor() : from;
-    boolean isCursorNew = false;
-    for (int i = 0; i < MAX_CALLS_PER_READ; i++) {
-      CachedSignatureGet request = current.request;
-      if (request == null) {
-        request = createCursorAt(current);
-        isCursorNew = true;
-        current = current.withCursor(request, nanoClock.getAsLong());
-      }
-      Response response;
-      try {
-        response = call.sendWithCachedSignature(request, Map.of());
-      } catch (HttpCall.TooLargeException _) {
-        return current.withCursor(createCursor("LATEST", null, null), nanoClock.getAsLong());
-      }
-      if (mayIndicateExpiredCursor(response) && !isCursorNew) {
-        current = current.withoutCursor();
-        continue;
-      }
-      JsonArray messages = JsonParser.parseString(bodyOrThrow(response)).getAsJsonArray();
-      current = advancePosition(current, messages, response.header("opc-next-cursor"));
-      if (messages.size() < MAX_MESSAGES) {
-        current = current.isSearchComplete() ? current : current.withWiderSearch();
-        if (current.isSearchComplete()) {
-          return current;
-        }
-      } else if (isCursorStale && from.offset >= 0 && i == 0) {
-        // Skip the backlog and resume at recent messages. The backlog can span days, because the
-        // stream is not read while the peer link is healthy.
-        current = current.withCursor(createCursorInPast(BACKLOG_LOOKBACK), nanoClock.getAsLong());
-      }
-      saveFurthestPosition(current);
+    boolean isCursorNew = from.request == null;
+    CachedSignatureGet request =
+        from.request == null ? createCursorInPast(from.lookbackDoublings) : from.request;
+    Position current = isCursorNew ? from.withCursor(request, nanoClock.getAsLong()) : from;
+    Response response;
+    try {
+      response = call.sendWithCachedSignature(request, Map.of());
+    } catch (HttpCall.TooLargeException _) {
+      // Search again among the recent messages. If even those are too large, wait for the next one.
+      return new Progress(
+          isCursorNew
+              ? current.withMessage(null).withCursor(createCursor(null), nanoClock.getAsLong())
+              : Position.INITIAL,
+          false);
     }
-    return current;
+    if (mayIndicateExpiredCursor(response) && !isCursorNew) {
+      return new Progress(Position.INITIAL, false);
+    }
+    JsonArray messages = JsonParser.parseString(bodyOrThrow(response)).getAsJsonArray();
+    current = advancePosition(current, messages, response.header("opc-next-cursor"));
+    return current.isSearchComplete()
+        ? new Progress(current, messages.size() < MAX_MESSAGES)
+        : new Progress(current.withWiderSearch(), false);
   }
 
   /**
@@ -237,43 +236,26 @@ final class PeerStream {
     return status >= BAD_REQUEST && status < 500 && status != 401 && status != 429;
   }
 
+  private CachedSignatureGet createCursorInPast(int lookbackDoublings)
+      throws IOException, StoreUnavailableException, InaccessibleStreamException {
+    Duration lookback = INITIAL_LOOKBACK.multipliedBy(1L << lookbackDoublings);
+    return createCursor(call.clock().instant().minus(lookback).truncatedTo(ChronoUnit.MILLIS));
+  }
+
   /**
-   * Creates a cursor after the last message seen or, if none was seen, at the start of the current
-   * lookback period. Returns the request that reads from the cursor.
+   * Creates a cursor, and returns the request that reads from it.
+   *
+   * @param time the time at which the cursor starts, or null for the end of the stream
    */
-  private CachedSignatureGet createCursorAt(Position from)
-      throws IOException, StoreUnavailableException, InaccessibleStreamException {
-    if (from.offset >= 0) {
-      return createCursor("AFTER_OFFSET", from.offset, null);
-    }
-    return createCursorInPast(
-        INITIAL_LOOKBACK.multipliedBy(1L << Math.min(from.searchCount, MAX_LOOKBACK_DOUBLINGS)));
-  }
-
-  private CachedSignatureGet createCursorInPast(Duration lookback)
-      throws IOException, StoreUnavailableException, InaccessibleStreamException {
-    Instant time = call.clock().instant().minus(lookback).truncatedTo(ChronoUnit.MILLIS);
-    return createCursor("AT_TIME", null, time);
-  }
-
-  private CachedSignatureGet createCursor(
-      String type, @Nullable Long offset, @Nullable Instant time)
+  private CachedSignatureGet createCursor(@Nullable Instant time)
       throws IOException, StoreUnavailableException, InaccessibleStreamException {
     JsonObject input = new JsonObject();
     input.addProperty("partition", "0");
-    input.addProperty("type", type);
-    if (offset != null) {
-      input.addProperty("offset", offset);
-    }
+    input.addProperty("type", time == null ? "LATEST" : "AT_TIME");
     if (time != null) {
       input.addProperty("time", time.toString());
     }
     Response response = call.send(OciRequest.post(URI.create(url + "/cursors"), input.toString()));
-    if (response.status() == BAD_REQUEST && offset != null) {
-      // Start at the end of the stream instead, because the message at the requested offset has
-      // expired.
-      return createCursor("LATEST", null, null);
-    }
     JsonObject output = JsonParser.parseString(bodyOrThrow(response)).getAsJsonObject();
     return buildMessagesRequest(output.get("value").getAsString());
   }
@@ -286,21 +268,15 @@ final class PeerStream {
 
   private Position advancePosition(
       Position before, JsonArray messages, @Nullable String nextCursor) {
-    long offset = before.offset;
-    PeerBeat beat = before.beat;
+    Position after = before;
     if (!messages.isEmpty()) {
       JsonObject newest = messages.get(messages.size() - 1).getAsJsonObject();
-      long newestOffset = newest.get("offset").getAsLong();
-      if (newestOffset > offset) {
-        offset = newestOffset;
-        beat =
-            newest.get("value") instanceof JsonPrimitive value
-                ? decodeHeartbeat(value.getAsString())
-                : null;
-      }
+      after =
+          before.withMessage(
+              newest.get("value") instanceof JsonPrimitive value
+                  ? decodeHeartbeat(value.getAsString())
+                  : null);
     }
-    Position after =
-        new Position(before.request, before.cursorSinceNanos, offset, beat, before.searchCount);
     long nowNanos = nanoClock.getAsLong();
     boolean keepsCursor =
         messages.size() < MESSAGES_BEFORE_ADVANCE

@@ -88,17 +88,13 @@ class PeerStreamTest {
   }
 
   @Test
-  void resumesAfterLastMessageWhenCursorExpires() throws Exception {
+  void searchesAgainWhenCursorExpires() throws Exception {
     beats(1, 2);
     peer.readLatestBeat();
     oci.expireCursors();
-    oci.faults.heal();
     beats(3, 3);
 
     assertEquals(beat(3), peer.readLatestBeat());
-
-    assertEquals(
-        "AFTER_OFFSET", oci.calls("POST", "/cursors").getFirst().json().get("type").getAsString());
   }
 
   @Test
@@ -138,15 +134,26 @@ class PeerStreamTest {
   }
 
   @Test
-  void resumesAtEndIfLastMessageIsGone() throws Exception {
+  void findsTheLastBeatOfADeadPeerAfterTheLastMessageThatItReadHasExpired() throws Exception {
     beats(1, 2);
     peer.readLatestBeat();
-    oci.expireCursors();
-    oci.fault(1, call -> call.text().contains("AFTER_OFFSET"), error(400, "InvalidParameter"));
+    beats(3, 5);
+    passTime(Duration.ofDays(2));
+    beats(6, 7);
 
+    assertEquals(beat(7), peer.readLatestBeat());
+  }
+
+  @Test
+  void reportsNoOldBeatWhileItSearchesForTheLatest() throws Exception {
+    beats(1, 1);
+    peer.readLatestBeat();
+    passTime(Duration.ofHours(1));
+    beats(2, 2);
+    passTime(Duration.ofSeconds(100));
+
+    assertNull(peer.readLatestBeat());
     assertEquals(beat(2), peer.readLatestBeat());
-    beats(3, 3);
-    assertEquals(beat(3), peer.readLatestBeat());
   }
 
   @Test
@@ -194,7 +201,7 @@ class PeerStreamTest {
     peer.readLatestBeat();
     beats(2, 250);
 
-    assertEquals(beat(200), peer.readLatestBeat());
+    assertNull(peer.readLatestBeat(), "beat 200 is not the latest");
     assertEquals(beat(250), peer.readLatestBeat());
   }
 
@@ -215,11 +222,21 @@ class PeerStreamTest {
   void skipsOversizedBacklog() throws Exception {
     beats(1, 1);
     peer.readLatestBeat();
-    for (int i = 0; i < 90; i++) {
-      oci.streaming.publish(STREAM, "", "x".repeat(10_000));
-    }
+    publishOversizedBacklog();
+    oci.streaming.backdate(STREAM, Duration.ofMinutes(1));
+    beats(2, 2);
 
-    assertEquals(beat(1), peer.readLatestBeat());
+    assertEquals(beat(2), peer.readLatestBeat());
+  }
+
+  @Test
+  void waitsForTheNextBeatIfEvenTheRecentMessagesAreOversized() throws Exception {
+    beats(1, 1);
+    peer.readLatestBeat();
+    publishOversizedBacklog();
+
+    assertNull(peer.readLatestBeat());
+    assertNull(peer.readLatestBeat());
     beats(2, 2);
     assertEquals(beat(2), peer.readLatestBeat());
   }
@@ -258,6 +275,18 @@ class PeerStreamTest {
   private PeerStream stream() {
     return new PeerStream(
         oci.call(InstantSource.system()), oci.stream(STREAM), STREAM, () -> nanos);
+  }
+
+  /** Lets time pass for both the reader and the stream's messages. */
+  private void passTime(Duration time) {
+    oci.streaming.backdate(STREAM, time);
+    nanos += time.toNanos();
+  }
+
+  private void publishOversizedBacklog() {
+    for (int i = 0; i < 90; i++) {
+      oci.streaming.publish(STREAM, "", "x".repeat(10_000));
+    }
   }
 
   private long requests() {
