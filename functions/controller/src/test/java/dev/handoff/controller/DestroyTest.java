@@ -11,7 +11,6 @@ import dev.handoff.controller.evaluation.Evaluation;
 import dev.handoff.controller.evaluation.EvaluationRun;
 import dev.handoff.controller.evaluation.Operator;
 import dev.handoff.controller.evaluation.Operator.Reply;
-import dev.handoff.controller.evaluation.PlanCache;
 import dev.handoff.controller.evaluation.Ports;
 import dev.handoff.controller.evaluation.Trigger;
 import dev.handoff.controller.memory.FaultyAddresses;
@@ -84,7 +83,6 @@ class DestroyTest {
 
     new EvaluationRun(
             cluster.ports,
-            new PlanCache(),
             cluster.spec.cluster(),
             Trigger.BEAT,
             cluster.time.nanos(),

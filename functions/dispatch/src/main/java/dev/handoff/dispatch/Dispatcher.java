@@ -5,7 +5,6 @@ import dev.handoff.controller.evaluation.Evaluation;
 import dev.handoff.controller.evaluation.Operator;
 import dev.handoff.controller.evaluation.Operator.Reply;
 import dev.handoff.controller.evaluation.Outcome;
-import dev.handoff.controller.evaluation.PlanCache;
 import dev.handoff.controller.evaluation.Ports;
 import dev.handoff.controller.evaluation.Trigger;
 import dev.handoff.controller.port.CloudUnavailableException;
@@ -44,7 +43,6 @@ public final class Dispatcher {
   private final Function<ClusterSpec, List<Permission>> permissionCheck;
   private final PermissionWatch permissionWatch;
   private final Metrics metrics;
-  private final PlanCache plans = new PlanCache();
 
   /** Creates a dispatcher without metrics. */
   public Dispatcher(Ports ports, Function<ClusterSpec, List<Permission>> permissionCheck) {
@@ -201,7 +199,7 @@ public final class Dispatcher {
    */
   public EvaluationSummary evaluate(Map<String, Trigger> triggers, EventLog log) {
     MetricsCollector collector = new MetricsCollector();
-    Evaluation evaluation = new Evaluation(instrumentPorts(log, collector), plans);
+    Evaluation evaluation = new Evaluation(instrumentPorts(log, collector));
     Semaphore permits = new Semaphore(MAX_CONCURRENCY);
     Map<String, Future<Outcome>> running = new LinkedHashMap<>();
     Map<String, Outcome> outcomes = new TreeMap<>();

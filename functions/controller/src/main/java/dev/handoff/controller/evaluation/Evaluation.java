@@ -17,20 +17,9 @@ import java.util.List;
 public final class Evaluation {
 
   private final Ports ports;
-  private final PlanCache plans;
 
   public Evaluation(Ports ports) {
-    this(ports, new PlanCache());
-  }
-
-  /**
-   * Creates an instance that uses a shared cache of node plans.
-   *
-   * @param plans the plans that earlier evaluations have computed
-   */
-  public Evaluation(Ports ports, PlanCache plans) {
     this.ports = ports;
-    this.plans = plans;
   }
 
   /**
@@ -42,8 +31,7 @@ public final class Evaluation {
     long startNanos = ports.time().nanos();
     List<String> problems = new ArrayList<>();
     Trigger roundTrigger = trigger == Trigger.FIRST_BEAT ? Trigger.BEAT : trigger;
-    EvaluationRun run =
-        new EvaluationRun(ports, plans, cluster, roundTrigger, startNanos, problems, null);
+    EvaluationRun run = new EvaluationRun(ports, cluster, roundTrigger, startNanos, problems, null);
     Outcome outcome = runRoundsUntilDone(cluster, run);
     if (outcome instanceof Outcome.NoCluster && isRecordUnexpectedlyMissing(cluster, trigger)) {
       return new Outcome.RecordMissing(cluster);
@@ -58,7 +46,7 @@ public final class Evaluation {
       if (pools.run(trigger)) {
         run =
             new EvaluationRun(
-                ports, plans, cluster, roundTrigger, startNanos, problems, pools.listedInstances());
+                ports, cluster, roundTrigger, startNanos, problems, pools.listedInstances());
         outcome = runRoundsUntilDone(cluster, run);
       } else {
         outcome =

@@ -133,7 +133,6 @@ public final class EvaluationRun {
    */
   public EvaluationRun(
       Ports ports,
-      PlanCache plans,
       String cluster,
       Trigger trigger,
       long startNanos,
@@ -145,7 +144,7 @@ public final class EvaluationRun {
     this.cluster = cluster;
     this.trigger = trigger;
     this.relay = new OutboxRelay(ports, problems);
-    this.orderSender = new OrderSender(ports, plans, problems);
+    this.orderSender = new OrderSender(ports, problems);
     this.outboxFlush = new OutboxFlush(ports, cluster, relay, orderSender, problems);
     this.cloud = new CloudCalls(ports, trigger, problems);
     this.startNanos = startNanos;

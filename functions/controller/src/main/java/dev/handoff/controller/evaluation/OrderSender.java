@@ -1,6 +1,7 @@
 package dev.handoff.controller.evaluation;
 
 import dev.handoff.controller.orders.NodeOrders;
+import dev.handoff.controller.orders.Plans;
 import dev.handoff.controller.port.ClusterStore.Reading;
 import dev.handoff.controller.port.NodeChannel.NodeReading;
 import dev.handoff.controller.port.NodeChannel.Sent;
@@ -30,7 +31,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class OrderSender {
   private final Ports ports;
-  private final PlanCache plans;
   private final List<String> problems;
 
   /** The version of the plan that this evaluation published last, by node. */
@@ -42,9 +42,18 @@ final class OrderSender {
   /** The orders that this evaluation has stored since it last read the nodes, by node. */
   private final Map<String, Orders> writtenOrders = new HashMap<>();
 
-  OrderSender(Ports ports, PlanCache plans, List<String> problems) {
+  /**
+   * The plans that this evaluation has built, by node. They are not kept for later evaluations,
+   * because a plan contains the keys of the peers' heartbeats. On Oracle Cloud, such a key changes
+   * when a stream is recreated, and is only a placeholder while the stream cannot be looked up.
+   */
+  private final Map<String, BuiltPlan> builtPlans = new HashMap<>();
+
+  /** A node's plan, with the spec from which it was built. */
+  private record BuiltPlan(ClusterSpec spec, Plan plan) {}
+
+  OrderSender(Ports ports, List<String> problems) {
     this.ports = ports;
-    this.plans = plans;
     this.problems = problems;
   }
 
@@ -131,9 +140,7 @@ final class OrderSender {
     if (boot == null || (storedOrders == null && !(reading instanceof NodeReading.Heard))) {
       return null;
     }
-    ClusterSpec specForNode = NodeOrders.effectiveSpecFor(record, node.name(), boot);
-    Plan basePlan =
-        plans.planFor(specForNode, node, peer -> ports.channel().key(specForNode, peer));
+    Plan basePlan = getOrBuildPlan(NodeOrders.effectiveSpecFor(record, node.name(), boot), node);
     List<Unproven> unproven = record.unproven().definitions();
     String digest =
         unproven.isEmpty()
@@ -160,6 +167,15 @@ final class OrderSender {
       publishedPlanVersions.put(node.name(), plan.version());
     }
     return newOrders;
+  }
+
+  private Plan getOrBuildPlan(ClusterSpec spec, NodeSpec node) {
+    BuiltPlan built = builtPlans.get(node.name());
+    if (built == null || !built.spec().equals(spec)) {
+      built = new BuiltPlan(spec, Plans.of(spec, node, peer -> ports.channel().key(spec, peer)));
+      builtPlans.put(node.name(), built);
+    }
+    return built.plan();
   }
 
   private static boolean shouldReplaceStoredOrders(

@@ -147,7 +147,7 @@ public final class StreamingNodeChannel implements NodeChannel {
    *
    * <p>Returns the OCID of the node's stream, or the stream's name if the stream cannot be found.
    * Other nodes cannot read a stream by name, so in that case they report this node as unreadable.
-   * They get a new plan with the OCID once the stream is found.
+   * The first evaluation that finds the stream gives them a new plan with the OCID.
    */
   @Override
   public String key(ClusterSpec spec, NodeSpec node) {

@@ -3,7 +3,6 @@ package dev.handoff.simulation.chaos;
 import dev.handoff.controller.evaluation.Evaluation;
 import dev.handoff.controller.evaluation.Operator;
 import dev.handoff.controller.evaluation.Outcome;
-import dev.handoff.controller.evaluation.PlanCache;
 import dev.handoff.controller.evaluation.Ports;
 import dev.handoff.controller.evaluation.Trigger;
 import dev.handoff.events.Beat;
@@ -46,7 +45,6 @@ public final class Functions implements Machine.Controller {
   private final Cloud cloud;
   private final SeededRandom random;
   private final UnaryOperator<Ports> tampered;
-  private final PlanCache plans = new PlanCache();
   private final Map<String, Trigger> pending = new HashMap<>();
   private final List<Fiber> fibers = new ArrayList<>();
   private long invocations;
@@ -147,7 +145,7 @@ public final class Functions implements Machine.Controller {
         cluster,
         trigger,
         ports -> {
-          String result = describe(new Evaluation(ports, plans).run(cluster, trigger));
+          String result = describe(new Evaluation(ports).run(cluster, trigger));
           ended.run();
           return result;
         },
