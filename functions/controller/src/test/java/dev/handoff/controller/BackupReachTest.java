@@ -203,7 +203,7 @@ class BackupReachTest {
     cluster.schedule();
 
     assertEquals(
-        List.of("httpd runs on node-b and fails its backup-check: unknown keyword"),
+        List.of("httpd runs on node-b but could not start again: unknown keyword"),
         cluster.events(ClusterEvent.WarningRaised.class).stream()
             .map(raised -> raised.warning().describe())
             .toList());

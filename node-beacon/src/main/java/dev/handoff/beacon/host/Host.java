@@ -14,6 +14,7 @@ import dev.handoff.beacon.host.exec.AllowedCommands;
 import dev.handoff.beacon.host.exec.CommandRun;
 import dev.handoff.beacon.host.exec.ProcessTree;
 import dev.handoff.beacon.host.exec.Programs;
+import dev.handoff.beacon.host.exec.Refusal;
 import dev.handoff.beacon.host.exec.SupervisedPid;
 import dev.handoff.beacon.host.exec.Task;
 import dev.handoff.beacon.host.monitor.MonitorRun;
@@ -157,7 +158,8 @@ public final class Host {
    * run.
    */
   public @Nullable String refusalReason(Service service) {
-    String refusalReason = driverFor(service).refusalReason(service);
+    String refusalReason =
+        driverFor(service).findRefusal(service).map(Refusal::reason).orElse(null);
     return refusalReason != null || service.backupCheck().isEmpty()
         ? refusalReason
         : commands.refusalReason(service.backupCheck(), null);
@@ -321,14 +323,20 @@ public final class Host {
 
   private TaskResult runMonitor(Action.RunMonitor action, Task task) throws InterruptedException {
     Monitor monitor = action.monitor();
+    if (action.target() instanceof MonitorTarget.BackupCheck(Service service)) {
+      Optional<String> problem = BackupChecks.findKnownProblem(service, driverFor(service), task);
+      if (problem.isPresent()) {
+        return TaskResult.Failed.of(problem.get());
+      }
+    }
     String refusalReason = commands.refusalReason(monitor.check());
     if (refusalReason != null) {
       return new TaskResult.Unknown("cannot be run: " + refusalReason);
     }
     return switch (action.target()) {
       case MonitorTarget.LocalService local -> monitorService(local.service(), monitor, task);
-      case MonitorTarget.BackupCheck _ ->
-          MonitorRun.run(monitor, _ -> new TaskResult.Unknown("is not a command"), task);
+      // Unless the monitor has a command, the beacon's own check above was the only one.
+      case MonitorTarget.BackupCheck _ -> MonitorRun.run(monitor, _ -> TaskResult.OK, task);
       case MonitorTarget.Outside _ -> {
         Optional<TaskResult> ownAddressRefusal = OwnAddress.rejectIfTargetIsLocal(monitor);
         yield ownAddressRefusal.isPresent()

@@ -231,7 +231,8 @@ public final class Meter {
           getOrCreateRunCount(
               getOrCreateServiceCount(service.name()).monitors,
               MonitorLabels.of(service, run.monitor()));
-      case MonitorTarget.BackupCheck(String service) -> getOrCreateRunCount(backupChecks, service);
+      case MonitorTarget.BackupCheck(Service service) ->
+          getOrCreateRunCount(backupChecks, service.name());
       case MonitorTarget.Outside outside ->
           getOrCreateRunCount(outsideChecks, new OutsideLabels(outside.group(), outside.host()));
     };

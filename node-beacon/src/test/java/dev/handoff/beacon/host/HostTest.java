@@ -185,6 +185,29 @@ final class HostTest {
     return service;
   }
 
+  @Test
+  void theBackupCheckOfARunningServiceFailsIfItsStartWouldBeRefused() throws Exception {
+    TaskResult result = checkRunningProcess(Allowed.NOTHING);
+
+    String detail = assertInstanceOf(TaskResult.Failed.class, result).detail();
+    assertTrue(detail.contains("does not allow [\"/bin/true\"]"), detail);
+  }
+
+  @Test
+  void theBackupCheckOfARunningServicePassesWithoutACommand() throws Exception {
+    assertEquals(TaskResult.OK, checkRunningProcess(Plans.ALLOW_ALL));
+  }
+
+  private TaskResult checkRunningProcess(Allowed allowed) throws Exception {
+    BlockingQueue<Event> events = new LinkedBlockingQueue<>();
+    var target = new MonitorTarget.BackupCheck(Plans.process("proxy", List.of("/bin/true")));
+    try (StateDirectory state = StateDirectory.open(folder)) {
+      new Host(state, config(allowed), events::add, _ -> {})
+          .monitor(new Action.RunMonitor(7, target, Plans.monitor(new Monitor.Check.Own())));
+      return assertInstanceOf(Event.Monitored.class, events.poll(1, TimeUnit.MINUTES)).outcome();
+    }
+  }
+
   private BeaconConfig config() {
     return config(Allowed.NOTHING);
   }

@@ -23,7 +23,8 @@ import java.util.Map;
 
 /** A node that has every metric: a proxy with a peer link, a backup check and an outside check. */
 final class CheckedProxy {
-  static final MonitorTarget BACKUP_CHECK = new MonitorTarget.BackupCheck("proxy");
+  static final MonitorTarget BACKUP_CHECK =
+      new MonitorTarget.BackupCheck(Plans.process("proxy", List.of("proxy")));
   static final MonitorTarget OUTSIDE_CHECK = new MonitorTarget.Outside("front", "10.0.0.50", false);
 
   private CheckedProxy() {}
@@ -54,7 +55,6 @@ final class CheckedProxy {
             List.of(
                 new LinkPeer("b", "boot-b", new LinkEndpoint("10.0.0.12:7447", "b"), null, null)));
     world.peers.add(new PeerBeat("web/b", "boot-b", 1));
-    world.target(BACKUP_CHECK).runs = true;
     world.target(OUTSIDE_CHECK).runs = true;
     world.run(Duration.ofSeconds(1));
     world.feed(new Event.LinkOpened(new LinkEndpoint("10.0.0.11:7447", "a")));

@@ -230,6 +230,17 @@ class InspectionTest {
   }
 
   @Test
+  void aBackupKeepsCheckingAProcessThatHasNoBackupCheck() {
+    LoopHarness world = LoopHarness.backup(Plans.of("1", Plans.process("app", List.of("app"))));
+    world.run(ofMinutes(10));
+
+    world.service("app").finding = new InspectionResult.IsStopped("root does not run", null, null);
+    world.run(ofSeconds(35));
+
+    assertEquals("root does not run", world.report("app").obstacle());
+  }
+
+  @Test
   void reportsTheWarningOfABackupCheckWithoutAnObstacle() {
     LoopHarness world = LoopHarness.backup(PLAN);
 

@@ -89,6 +89,7 @@ public final class LoopHarness {
       new PriorityQueue<>(Comparator.comparingLong(Due::atNanos).thenComparingLong(Due::order));
   private final Map<Long, Runnable> killable = new HashMap<>();
   private final Map<MonitorTarget, Fake> otherTargets = new HashMap<>();
+  private final Map<String, Fake> backupChecks = new HashMap<>();
   private BeaconLoop loop;
   private Meter meter;
   private final Map<String, Long> openProbes = new HashMap<>();
@@ -130,9 +131,22 @@ public final class LoopHarness {
 
   /** Returns the fake that answers the checks of a target. */
   Fake target(MonitorTarget target) {
-    return target instanceof MonitorTarget.LocalService local
-        ? service(local.service().name())
-        : otherTargets.computeIfAbsent(target, _ -> new Fake());
+    return switch (target) {
+      case MonitorTarget.LocalService local -> service(local.service().name());
+      case MonitorTarget.BackupCheck check -> backupCheck(check.service().name());
+      case MonitorTarget.Outside _ -> otherTargets.computeIfAbsent(target, _ -> new Fake());
+    };
+  }
+
+  /** Returns the fake that answers the backup check of a running service. At first, it passes. */
+  Fake backupCheck(String service) {
+    return backupChecks.computeIfAbsent(
+        service,
+        _ -> {
+          Fake fake = new Fake();
+          fake.runs = true;
+          return fake;
+        });
   }
 
   /** Gives the same order to every group. */

@@ -5,20 +5,23 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 
 import dev.handoff.beacon.Plans;
 import dev.handoff.beacon.loop.message.Action;
-import dev.handoff.beacon.loop.message.MonitorTarget;
 import dev.handoff.beacon.loop.message.TaskResult;
 import dev.handoff.events.ResourceReport;
 import dev.handoff.events.Role;
+import dev.handoff.events.spec.Monitor;
 import dev.handoff.events.spec.Service;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** The backup check of a service that runs everywhere. */
+/** The backup check of a running service. */
 class RestartCheckTest {
-  private static final MonitorTarget CHECK = new MonitorTarget.BackupCheck("proxy");
 
   private static LoopHarness running(Service.Runs runs) {
+    return running(runs, List.of("proxy", "-t"));
+  }
+
+  private static LoopHarness running(Service.Runs runs, List<String> backupCheck) {
     Service plain = Plans.process("proxy", List.of("proxy"));
     var proxy =
         new Service(
@@ -29,9 +32,8 @@ class RestartCheckTest {
             plain.stopTimeout(),
             runs,
             null,
-            List.of("proxy", "-t"));
+            backupCheck);
     LoopHarness world = LoopHarness.backup(Plans.of("1", proxy));
-    world.target(CHECK).runs = true;
     world.order(1, Role.ACTIVE);
     world.run(Duration.ofSeconds(5));
     return world;
@@ -64,15 +66,21 @@ class RestartCheckTest {
   }
 
   @Test
-  void itDoesNotRunBesideAnExclusiveService() {
-    assertEquals(List.of(), running(Service.Runs.ACTIVE).actions(Action.RunMonitor.class));
+  void besideAnExclusiveServiceOnlyTheBeaconsOwnCheckRuns() {
+    LoopHarness world = running(Service.Runs.ACTIVE);
+
+    world.run(Duration.ofSeconds(75));
+
+    List<Monitor.Check> checks =
+        world.actions(Action.RunMonitor.class).stream().map(run -> run.monitor().check()).toList();
+    assertEquals(List.of(new Monitor.Check.Own()), checks);
   }
 
   @Test
   void aFailureIsReportedAndStopsNothing() {
     LoopHarness world = running(Service.Runs.EVERYWHERE);
 
-    world.target(CHECK).health = TaskResult.Failed.of("unknown keyword");
+    world.backupCheck("proxy").health = TaskResult.Failed.of("unknown keyword");
     world.run(Duration.ofSeconds(75));
 
     assertEquals(
@@ -93,10 +101,21 @@ class RestartCheckTest {
   }
 
   @Test
+  void aServiceWithoutABackupCheckCommandIsCheckedToo() {
+    LoopHarness world = running(Service.Runs.EVERYWHERE, List.of());
+
+    world.backupCheck("proxy").health = TaskResult.Failed.of("root does not run it");
+    world.run(Duration.ofSeconds(75));
+
+    assertEquals("root does not run it", report(world).obstacle());
+    assertEquals(ResourceReport.State.RUNNING, report(world).state());
+  }
+
+  @Test
   void aCheckThatIsNotAllowedIsReportedAsSkipped() {
     LoopHarness world = running(Service.Runs.EVERYWHERE);
 
-    world.target(CHECK).health = new TaskResult.Unknown("not allowed");
+    world.backupCheck("proxy").health = new TaskResult.Unknown("not allowed");
     world.run(Duration.ofSeconds(75));
 
     assertEquals("not allowed", report(world).unchecked());

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import dev.handoff.beacon.Plans;
 import dev.handoff.beacon.loop.message.Action;
 import dev.handoff.beacon.loop.message.Event;
+import dev.handoff.beacon.loop.message.MonitorTarget;
 import dev.handoff.beacon.loop.message.TaskResult;
 import dev.handoff.events.ResourceReport.State;
 import dev.handoff.events.spec.Monitor;
@@ -146,6 +147,7 @@ class WentDownTest {
     assertEquals(
         1,
         world.actions(Action.RunMonitor.class).stream()
+            .filter(run -> run.target() instanceof MonitorTarget.LocalService)
             .filter(run -> run.monitor().check() instanceof Check.Own)
             .count());
   }

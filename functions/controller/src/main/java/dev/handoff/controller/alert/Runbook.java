@@ -199,7 +199,7 @@ final class Runbook {
       3. After you have changed 'beacon_settings', deploy the change ('handoff manual beacon', under 'Allowed programs') with 'handoff enroll'. If you write 'beacon.yaml' yourself, restart the beacon instead. Your services keep running during the restart:
           sudo systemctl restart handoff-beacon
       # cannot-start
-      1. Read the reason under 'Why' in the email, and repair the unit or its configuration on NODE.
+      1. Read the reason under 'Why' in the email, and repair the unit, the program or its configuration on NODE.
       2. The node checks again automatically. To confirm your fix there:
           sudo handoff-beacon check
       # cluster-destroyed
@@ -236,7 +236,7 @@ final class Runbook {
       2. If the spec is right, repair the service. Otherwise correct the spec:
           handoff apply cluster.yaml
       # cannot-restart
-      1. Read the reason under 'Why' in the email, and repair the configuration on NODE. Do not restart the service until the configuration is fixed.
+      1. Read the reason under 'Why' in the email, and repair the unit, the program or its configuration on NODE. Do not restart the service until the fault is fixed.
       2. The node checks again within a minute. To confirm your fix:
           handoff status
       # resource-killed

@@ -86,6 +86,25 @@ public final class AddressDriver implements ServiceDriver {
   }
 
   @Override
+  public Optional<String> findInstallationProblem(Service service, Task task) {
+    ServiceType.InterfaceAddress addressSpec = addressSpecOf(service);
+    try {
+      return addressSpec.loopback()
+              || nicChoice.hasSuitableInterface(parseAddress(addressSpec), Nic.all())
+          ? Optional.empty()
+          : Optional.of(describeMissingInterface(addressSpec));
+    } catch (IOException _) {
+      // Report nothing, because the inspection of the address reports unreadable interfaces.
+      return Optional.empty();
+    }
+  }
+
+  private static String describeMissingInterface(ServiceType.InterfaceAddress addressSpec) {
+    return "no interface of this machine has an address of its own in the network of %s: name one as 'interface' in beacon.yaml"
+        .formatted(addressSpec.address());
+  }
+
+  @Override
   public TaskResult start(Service service, Task task) throws InterruptedException {
     ServiceType.InterfaceAddress addressSpec = addressSpecOf(service);
     try {
@@ -98,9 +117,7 @@ public final class AddressDriver implements ServiceDriver {
                   .awaitInterface(parseAddress(addressSpec), Nic::all, dhcpTimeout, task)
                   .orElse(null);
       if (nic == null && !addressSpec.loopback()) {
-        return TaskResult.Failed.of(
-            "no interface of this machine has an address of its own in the network of %s: name one as 'interface' in beacon.yaml"
-                .formatted(addressSpec.address()));
+        return TaskResult.Failed.of(describeMissingInterface(addressSpec));
       }
       String name = nic == null ? LOOPBACK : nic.name();
       if (nic != null) {

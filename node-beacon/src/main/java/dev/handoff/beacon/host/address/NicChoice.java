@@ -75,6 +75,15 @@ record NicChoice(@Nullable String configuredInterface, @Nullable LocalAddresses 
   }
 
   /**
+   * Returns whether one of the interfaces could take the floating IP. This does not ask the cloud's
+   * metadata, which lists the address only after it has moved to this node.
+   */
+  boolean hasSuitableInterface(InetAddress address, List<Nic> allNics) throws IOException {
+    List<Nic> nics = candidateInterfaces(address, allNics);
+    return cloud == null ? guessInterfaceBySubnet(address, nics).isPresent() : !nics.isEmpty();
+  }
+
+  /**
    * Returns the interfaces that can take the floating IP, with the best subnet match first.
    *
    * <p>Excludes an interface without an address of its own, for example because it has briefly lost

@@ -3,6 +3,7 @@ package dev.handoff.beacon.host.driver;
 import dev.handoff.beacon.host.exec.AllowedCommands;
 import dev.handoff.beacon.host.exec.CommandRun;
 import dev.handoff.beacon.host.exec.Programs;
+import dev.handoff.beacon.host.exec.Refusal;
 import dev.handoff.beacon.host.exec.Task;
 import dev.handoff.beacon.loop.message.TaskResult;
 import dev.handoff.beacon.threads.Background;
@@ -21,8 +22,12 @@ import org.jspecify.annotations.Nullable;
 /** Finds out whether a stopped service could be started, before a failover depends on it. */
 public final class BackupChecks {
 
-  /** How long a passed backup check is cached. A failed check runs again at every inspection. */
-  private static final Duration SUCCESS_CACHE_TIME = Duration.ofMinutes(1);
+  /**
+   * How long a passed backup check is cached. The time is a little less than a minute, so that the
+   * inspection that is due after a minute always checks again. A failed check runs again at every
+   * inspection.
+   */
+  private static final Duration SUCCESS_CACHE_TIME = Duration.ofSeconds(55);
 
   /**
    * The timeout of a backup check, which is half of the shortest timeout for inspecting a service.
@@ -96,17 +101,27 @@ public final class BackupChecks {
 
   private TaskResult checkServiceCanStart(Service service, ServiceDriver driver, Task task)
       throws InterruptedException {
-    String violation = driver.allowListViolation(service);
-    if (violation != null) {
-      return TaskResult.Failed.of(violation);
-    }
-    Optional<String> installationProblem = driver.findInstallationProblem(service, task);
-    if (installationProblem.isPresent()) {
-      return TaskResult.Failed.of(installationProblem.get());
+    Optional<String> problem = findKnownProblem(service, driver, task);
+    if (problem.isPresent()) {
+      return TaskResult.Failed.of(problem.get());
     }
     return service.backupCheck().isEmpty() || skipReason(service) != null
         ? TaskResult.OK
         : runBackupCheckCommand(service, task);
+  }
+
+  /**
+   * Returns why a start of the service would fail, as far as the beacon can tell without the
+   * service's {@code backup-check}. A missing program is not reported, because it may be on a file
+   * system that only the group's owner mounts.
+   *
+   * @throws InterruptedException if the thread is interrupted while it waits for a program
+   */
+  public static Optional<String> findKnownProblem(Service service, ServiceDriver driver, Task task)
+      throws InterruptedException {
+    return driver.findRefusal(service).orElse(null) instanceof Refusal.Forbidden(String reason)
+        ? Optional.of(reason)
+        : driver.findInstallationProblem(service, task);
   }
 
   /**

@@ -2,12 +2,16 @@ package dev.handoff.beacon.host.driver;
 
 import dev.handoff.beacon.host.exec.AllowedCommands;
 import dev.handoff.beacon.host.exec.CommandRun.Result;
+import dev.handoff.beacon.host.exec.Programs;
+import dev.handoff.beacon.host.exec.Refusal;
 import dev.handoff.beacon.host.exec.Task;
 import dev.handoff.beacon.host.state.StateDirectory;
 import dev.handoff.beacon.loop.message.InspectionResult;
 import dev.handoff.beacon.loop.message.TaskResult;
 import dev.handoff.events.spec.Service;
 import dev.handoff.events.spec.ServiceType;
+import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Starts, stops and checks services by running the commands that the operator has configured. */
@@ -36,12 +40,12 @@ public final class CommandDriver implements ServiceDriver {
   public TaskResult start(Service service, Task task) throws InterruptedException {
     // Start the service only if its stop command is allowed too. Otherwise the service could never
     // be stopped and moved to another node.
-    String refusalReason = refusalReason(service);
+    Optional<Refusal> refusal = findRefusal(service);
     return toTaskResult(
-        refusalReason == null
+        refusal.isEmpty()
             ? commands.runLogged(
                 commandSpecOf(service).start(), state.logFile(service.name()), task)
-            : new Result.NotRun(refusalReason));
+            : new Result.NotRun(refusal.get().reason()));
   }
 
   /**
@@ -78,11 +82,9 @@ public final class CommandDriver implements ServiceDriver {
   }
 
   @Override
-  public @Nullable String refusalReason(Service service) {
-    String startRefusal = commands.refusalReason(commandSpecOf(service).start(), null);
-    return startRefusal == null
-        ? commands.refusalReason(commandSpecOf(service).stop(), null)
-        : startRefusal;
+  public Stream<Refusal> findProgramRefusals(Service service) {
+    return Stream.of(commandSpecOf(service).start(), commandSpecOf(service).stop())
+        .flatMap(command -> Programs.findRefusal(command.getFirst(), null).stream());
   }
 
   private static TaskResult toTaskResult(Result result) {

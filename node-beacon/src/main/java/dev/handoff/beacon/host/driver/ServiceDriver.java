@@ -1,11 +1,15 @@
 package dev.handoff.beacon.host.driver;
 
+import static java.util.Comparator.comparing;
+
+import dev.handoff.beacon.host.exec.Refusal;
 import dev.handoff.beacon.host.exec.Task;
 import dev.handoff.beacon.loop.message.InspectionResult;
 import dev.handoff.beacon.loop.message.TaskResult;
 import dev.handoff.events.spec.Service;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -75,14 +79,26 @@ public interface ServiceDriver {
    */
   TaskResult check(Service service, Task task) throws InterruptedException;
 
-  /** Returns why this machine refuses to start the service, or null if the service may start. */
-  default @Nullable String refusalReason(Service service) {
-    return null;
+  /**
+   * Returns why this machine refuses to start the service, or empty if the service may start. Both
+   * a start and the backup check ask this. The result is a {@link Refusal.MissingProgram} only if
+   * nothing else is known to prevent the start.
+   */
+  default Optional<Refusal> findRefusal(Service service) {
+    String violation = allowListViolation(service);
+    return violation != null
+        ? Optional.of(new Refusal.Forbidden(violation))
+        : findProgramRefusals(service).min(comparing(Refusal.MissingProgram.class::isInstance));
+  }
+
+  /** Returns the refusal of each program of the service that is missing or unsafe. */
+  default Stream<Refusal> findProgramRefusals(Service service) {
+    return Stream.empty();
   }
 
   /**
    * Returns why the allow list forbids starting the service, or null if the allow list permits it.
-   * Unlike {@link #refusalReason}, this does not require the service's programs to be installed.
+   * Unlike {@link #findRefusal}, this does not require the service's programs to be installed.
    */
   default @Nullable String allowListViolation(Service service) {
     return null;

@@ -6,6 +6,7 @@ import dev.handoff.beacon.host.exec.ExitStatusText;
 import dev.handoff.beacon.host.exec.ProcessMark;
 import dev.handoff.beacon.host.exec.ProcessTree;
 import dev.handoff.beacon.host.exec.Programs;
+import dev.handoff.beacon.host.exec.Refusal;
 import dev.handoff.beacon.host.exec.ServiceLog;
 import dev.handoff.beacon.host.exec.SupervisedPid;
 import dev.handoff.beacon.host.exec.Task;
@@ -23,6 +24,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -60,6 +62,12 @@ public final class SupervisedDriver implements ServiceDriver {
    */
   private final Set<String> daemonizedServices = ConcurrentHashMap.newKeySet();
 
+  /**
+   * The names of the services that an inspection has found stopped. Any later process of such a
+   * service is recorded, because only the beacon starts one.
+   */
+  private final Set<String> inspectedServices = ConcurrentHashMap.newKeySet();
+
   private final StateDirectory state;
   private final AllowedCommands commands;
   private final ExitListener exitListener;
@@ -94,16 +102,29 @@ public final class SupervisedDriver implements ServiceDriver {
       new ProcessTree(pid, mark).kill();
       state.clearServicePid(service.name());
     }
+    inspectedServices.add(service.name());
     return InspectionResult.IsStopped.withoutFindings();
+  }
+
+  /**
+   * Inspects the service again, but does not search for a process that is not recorded. That search
+   * reads a file of every process on the machine, which is too costly to repeat on an idle backup.
+   */
+  @Override
+  public InspectionResult recheck(Service service, Task task) {
+    return inspectedServices.contains(service.name())
+            && state.findServicePid(service.name()).isEmpty()
+        ? InspectionResult.IsStopped.withoutFindings()
+        : inspect(service, task);
   }
 
   @Override
   public TaskResult start(Service service, Task task) {
     // Check the program before launching it, because the setsid wrapper that launches it could
     // report a problem only as an exit code.
-    String refusalReason = refusalReason(service);
-    if (refusalReason != null) {
-      return TaskResult.Failed.of(refusalReason);
+    Optional<Refusal> refusal = findRefusal(service);
+    if (refusal.isPresent()) {
+      return TaskResult.Failed.of(refusal.get().reason());
     }
     CompletableFuture<TaskResult> started = new CompletableFuture<>();
     Background.run(() -> startAndSuperviseProcess(service, task, started));
@@ -175,8 +196,9 @@ public final class SupervisedDriver implements ServiceDriver {
   }
 
   @Override
-  public @Nullable String refusalReason(Service service) {
-    return commands.refusalReason(service.name(), (ServiceType.Supervised) service.kind());
+  public Stream<Refusal> findProgramRefusals(Service service) {
+    ServiceType.Supervised process = (ServiceType.Supervised) service.kind();
+    return Programs.findRefusal(process.command().getFirst(), process.directory()).stream();
   }
 
   private static ProcessBuilder createProcessBuilder(

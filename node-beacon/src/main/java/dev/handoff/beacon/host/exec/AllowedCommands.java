@@ -8,7 +8,6 @@ import dev.handoff.events.spec.ServiceType;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -61,12 +60,6 @@ public final class AllowedCommands {
     return null;
   }
 
-  /** Returns why a process must not start, or null if it is installed, allowed and safe. */
-  public @Nullable String refusalReason(String service, ServiceType.Supervised process) {
-    String violation = allowListViolation(service, process);
-    return violation == null ? refusalReason(process.command(), process.directory()) : violation;
-  }
-
   /**
    * Returns why the allow list forbids the process's command or environment variables, or null if
    * it permits them. A program that is named with its path does not have to be installed.
@@ -89,13 +82,12 @@ public final class AllowedCommands {
    *     the root directory
    */
   public @Nullable String refusalReason(List<String> command, @Nullable String directory) {
-    String program = command.getFirst();
-    Optional<Path> found = Programs.find(program, directory);
-    if (found.isEmpty()) {
-      return "there is no program " + program;
+    Refusal refusal = Programs.findRefusal(command.getFirst(), directory).orElse(null);
+    if (refusal instanceof Refusal.MissingProgram) {
+      return refusal.reason();
     }
     String violation = allowListViolation(command, directory);
-    return violation == null ? Programs.refusalReason(found.get(), directory) : violation;
+    return violation == null && refusal != null ? refusal.reason() : violation;
   }
 
   /**

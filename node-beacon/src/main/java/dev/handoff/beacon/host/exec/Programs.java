@@ -5,6 +5,7 @@ import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -86,16 +87,16 @@ public final class Programs {
    *
    * @param directory the directory against which a relative path is resolved, or null for the root
    *     directory
-   * @throws IOException if the program does not exist, or if {@link #refusalReason} rejects it
+   * @throws IOException if the program must not run, for a reason of {@link #findRefusal}
    */
   public static List<String> resolve(List<String> command, @Nullable String directory)
       throws IOException {
     Path program =
         find(command.getFirst(), directory)
-            .orElseThrow(() -> new IOException("there is no program " + command.getFirst()));
-    String refusalReason = refusalReason(program, directory);
-    if (refusalReason != null) {
-      throw new IOException(refusalReason);
+            .orElseThrow(() -> new IOException(missing(command.getFirst()).reason()));
+    Optional<Refusal> refusal = checkWriteAccess(program, directory);
+    if (refusal.isPresent()) {
+      throw new IOException(refusal.get().reason());
     }
     List<String> resolved = new ArrayList<>(command);
     resolved.set(0, program.toString());
@@ -103,22 +104,39 @@ public final class Programs {
   }
 
   /**
-   * Returns why running an installed program is unsafe, or null if it may run. A program is refused
-   * only if this process runs as root and another user may be able to modify the program or its
-   * interpreter.
+   * Returns why a program must not run, or empty if it may. A program is refused if it does not
+   * exist, or if this process runs as root and another user may be able to modify the program or
+   * its interpreter.
    *
    * @param directory the program's working directory, or null for the root directory
    */
-  public static @Nullable String refusalReason(Path program, @Nullable String directory) {
+  public static Optional<Refusal> findRefusal(String program, @Nullable String directory) {
+    Optional<Path> found = find(program, directory);
+    return found.isEmpty()
+        ? Optional.of(missing(program))
+        : checkWriteAccess(found.get(), directory);
+  }
+
+  private static Refusal missing(String program) {
+    return new Refusal.MissingProgram("there is no program " + program);
+  }
+
+  private static Optional<Refusal> checkWriteAccess(Path program, @Nullable String directory) {
     if (!RUNNING_AS_ROOT || program.equals(OWN_JAVA)) {
-      return null;
+      return Optional.empty();
     }
     try {
       return findNonRootWriteAccess(program, directoryOrRoot(directory), MAX_INTERPRETER_DEPTH)
-          .map(reason -> "root does not run " + program + ": " + reason)
-          .orElse(null);
+          .map(reason -> new Refusal.Forbidden("root does not run " + program + ": " + reason));
+    } catch (NoSuchFileException e) {
+      return Optional.of(
+          new Refusal.MissingProgram(
+              "the interpreter of %s is missing: %s does not exist"
+                  .formatted(program, e.getFile())));
     } catch (IOException | InvalidPathException e) {
-      return "cannot find out who may write " + program + " or its interpreter: " + e;
+      return Optional.of(
+          new Refusal.Forbidden(
+              "cannot find out who may write " + program + " or its interpreter: " + e));
     }
   }
 

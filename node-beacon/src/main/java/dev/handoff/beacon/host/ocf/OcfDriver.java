@@ -7,6 +7,7 @@ import dev.handoff.beacon.host.exec.CommandRun;
 import dev.handoff.beacon.host.exec.CommandRun.Result;
 import dev.handoff.beacon.host.exec.Programs;
 import dev.handoff.beacon.host.exec.Reason;
+import dev.handoff.beacon.host.exec.Refusal;
 import dev.handoff.beacon.host.exec.Task;
 import dev.handoff.beacon.host.state.StateDirectory;
 import dev.handoff.beacon.loop.message.InspectionResult;
@@ -18,8 +19,10 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -107,9 +110,9 @@ public final class OcfDriver implements ServiceDriver {
   @Override
   public TaskResult start(Service service, Task task) throws InterruptedException {
     OcfAgent agent = OcfAgent.of(service, allowList.agentRoot());
-    String refusalReason = refusalReason(service);
-    if (refusalReason != null) {
-      return TaskResult.Failed.of(refusalReason);
+    Optional<Refusal> refusal = findRefusal(service);
+    if (refusal.isPresent()) {
+      return TaskResult.Failed.of(refusal.get().reason());
     }
     Map<String, String> environment =
         agent.environment(service, Duration.ZERO, service.startTimeout());
@@ -170,22 +173,23 @@ public final class OcfDriver implements ServiceDriver {
       Service service, String action, Duration interval, Duration timeout, Task task)
       throws InterruptedException {
     OcfAgent agent = OcfAgent.of(service, allowList.agentRoot());
-    String refusalReason = refusalReason(service);
-    return refusalReason == null
+    Optional<Refusal> refusal = findRefusal(service);
+    return refusal.isEmpty()
         ? toAgentResult(
             agent,
             CommandRun.run(
                 agent.commandFor(action), agent.environment(service, interval, timeout), task))
-        : new AgentResult(null, refusalReason);
+        : new AgentResult(null, refusal.get().reason());
   }
 
+  /**
+   * {@inheritDoc} A missing agent is left out, because {@link #checkSetup} and each action report
+   * it with the agent's name.
+   */
   @Override
-  public @Nullable String refusalReason(Service service) {
-    String violation = allowListViolation(service);
+  public Stream<Refusal> findProgramRefusals(Service service) {
     String program = OcfAgent.of(service, allowList.agentRoot()).programPath().toString();
-    return violation != null
-        ? violation
-        : Programs.find(program, null).map(path -> Programs.refusalReason(path, null)).orElse(null);
+    return Programs.findRefusal(program, null).stream().filter(Refusal.Forbidden.class::isInstance);
   }
 
   @Override

@@ -9,9 +9,9 @@ public sealed interface MonitorTarget {
   record LocalService(Service service) implements MonitorTarget {}
 
   /**
-   * A running service on this node, whose {@code backup-check} tests whether it could start again.
+   * A running service on this node, of which the backup check tests whether it could start again.
    */
-  record BackupCheck(String service) implements MonitorTarget {}
+  record BackupCheck(Service service) implements MonitorTarget {}
 
   /**
    * A group on another node, which is tested with its {@code outside-check}.

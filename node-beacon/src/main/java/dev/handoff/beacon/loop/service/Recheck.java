@@ -13,8 +13,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Periodically inspects a service that no monitor watches, because socket activation, a package
- * script or an operator may start it. A failed unmanaged service is rechecked too, because a
- * monitor cannot distinguish a hung service from a stopped one.
+ * script or an operator may start it, and because a change on the node may prevent its next start.
+ * A failed unmanaged service is rechecked too, because a monitor cannot distinguish a hung service
+ * from a stopped one.
  *
  * <p>The service's phase does not change while a recheck runs, so a recheck never delays a start.
  * Rechecks are due at multiples of their interval, so that those of several services can be
@@ -28,8 +29,8 @@ public final class Recheck {
   public static final Duration INTERVAL = Duration.ofSeconds(10);
 
   /**
-   * The interval between inspections of OCF agents and commands. It is longer because each
-   * inspection starts a program, and some of those programs call a cloud API.
+   * The interval between inspections of OCF agents, commands and processes. It is longer because
+   * such an inspection may start a program, and some of those programs call a cloud API.
    */
   static final Duration SCRIPT_INTERVAL = Duration.ofSeconds(30);
 
@@ -113,13 +114,10 @@ public final class Recheck {
     return switch (spec.kind()) {
       case ServiceType.Systemd _, ServiceType.InterfaceAddress _ ->
           nextIntervalBoundaryNanos(INTERVAL, nowNanos);
-      case ServiceType.Ocf _, ServiceType.Command _ ->
+      case ServiceType.Ocf _, ServiceType.Command _, ServiceType.Supervised _ ->
           nextIntervalBoundaryNanos(SCRIPT_INTERVAL, nowNanos);
-      case ServiceType.Supervised _ when startObstacle() != null || !spec.backupCheck().isEmpty() ->
-          nextIntervalBoundaryNanos(SCRIPT_INTERVAL, nowNanos);
-      // Do not recheck these types: only the beacon can start a supervised process, and the beacon
-      // never stops an external service.
-      case ServiceType.Supervised _, ServiceType.External _ -> Nanos.NEVER;
+      // Do not recheck an external service, because the beacon never starts or stops it.
+      case ServiceType.External _ -> Nanos.NEVER;
     };
   }
 

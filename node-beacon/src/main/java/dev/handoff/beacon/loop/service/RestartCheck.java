@@ -5,14 +5,16 @@ import dev.handoff.beacon.loop.message.Outbox;
 import dev.handoff.beacon.loop.message.TaskResult;
 import dev.handoff.events.spec.Monitor;
 import dev.handoff.events.spec.Service;
+import dev.handoff.events.spec.ServiceType;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Periodically runs the {@code backup-check} of a running service that has {@code runs:
- * everywhere}, to find out whether the service could restart. Such a service is never stopped on a
- * backup, so no {@link Recheck} would notice a broken configuration. A failure is only reported,
+ * Periodically runs the backup check of a running service, to find out whether the service could
+ * restart. No {@link Recheck} inspects a running service, so nothing else would notice a broken
+ * configuration, or a start or stop command that the beacon refuses. A failure is only reported,
  * because the running server still works.
  */
 final class RestartCheck {
@@ -26,55 +28,63 @@ final class RestartCheck {
   private static final Monitor.Retry RETRY = new Monitor.Retry(2, Duration.ofSeconds(10));
 
   private final MonitorSet monitors = new MonitorSet();
-  private List<String> command = List.of();
+
+  /** The check that runs periodically, or null if none does. */
+  private Monitor.@Nullable Check check;
 
   /**
    * Starts or stops the periodic check if the service's state or its {@code backup-check} has
    * changed, and runs the check when it is due.
    */
   void advance(Service spec, boolean isRunning, long nowNanos, Outbox out) {
-    List<String> requiredCommand =
-        isRunning && spec.runs() == Service.Runs.EVERYWHERE ? spec.backupCheck() : List.of();
-    if (!requiredCommand.equals(command)) {
-      command = requiredCommand;
+    Monitor.Check required = isRunning ? requiredCheck(spec) : null;
+    if (!Objects.equals(required, check)) {
+      check = required;
       monitors.stopMonitoring(out);
-      if (!command.isEmpty()) {
-        startPeriodicCheck(nowNanos);
+      if (required != null) {
+        // Delay the beacon's own check, because a start that has just succeeded has passed it.
+        Duration delay = required instanceof Monitor.Check.Own ? INTERVAL : null;
+        monitors.startMonitoring(
+            List.of(new Monitor(required, INTERVAL, TIMEOUT, Monitor.OnFail.IGNORE, delay, RETRY)),
+            nowNanos);
       }
     }
-    if (!command.isEmpty()) {
-      monitors.advance(new MonitorTarget.BackupCheck(spec.name()), nowNanos, out);
+    if (required != null) {
+      monitors.advance(new MonitorTarget.BackupCheck(spec), nowNanos, out);
     }
-  }
-
-  private void startPeriodicCheck(long nowNanos) {
-    List<Monitor> check =
-        List.of(
-            new Monitor(
-                new Monitor.Check.Command(command),
-                INTERVAL,
-                TIMEOUT,
-                Monitor.OnFail.IGNORE,
-                null,
-                RETRY));
-    monitors.startMonitoring(check, nowNanos);
   }
 
   /**
-   * Records the result of the {@code backup-check}. Ignores the result if it belongs to another
-   * task.
+   * Returns the check for a running service, or null if it needs none. The {@code backup-check}
+   * command runs only beside a service that runs everywhere. For any other service, that command
+   * may expect the service to be stopped, so only the beacon's own check runs.
    */
+  private static Monitor.@Nullable Check requiredCheck(Service spec) {
+    if (spec.runs() == Service.Runs.EVERYWHERE && !spec.backupCheck().isEmpty()) {
+      return new Monitor.Check.Command(spec.backupCheck());
+    }
+    return switch (spec.kind()) {
+      case ServiceType.External _, ServiceType.InterfaceAddress _ -> null;
+      case ServiceType.Systemd _,
+          ServiceType.Supervised _,
+          ServiceType.Command _,
+          ServiceType.Ocf _ ->
+          new Monitor.Check.Own();
+    };
+  }
+
+  /** Records the result of the backup check. Ignores the result if it belongs to another task. */
   void onMonitorResult(long task, TaskResult outcome, long nowNanos) {
     monitors.onMonitorResult(task, outcome, nowNanos);
   }
 
-  /** Returns the error of the {@code backup-check}, or null if the check is not failing. */
+  /** Returns the error of the backup check, or null if the check is not failing. */
   @Nullable String failureDetail() {
     TaskResult.Failed failed = monitors.failure();
     return failed == null ? null : failed.detail();
   }
 
-  /** Returns why the {@code backup-check} could not run, or null if nothing prevented it. */
+  /** Returns why the backup check could not run, or null if nothing prevented it. */
   @Nullable String uncheckedReason() {
     TaskResult.Unknown unknown = monitors.unknownResult();
     return unknown == null ? null : unknown.detail();

@@ -41,8 +41,8 @@ class BackupChecksTest {
 
     Files.delete(config);
 
-    assertNull(obstacle(config, 59));
-    assertNotNull(obstacle(config, 60));
+    assertNull(obstacle(config, 50));
+    assertNotNull(obstacle(config, 59), "the inspection of the next minute may come a bit early");
   }
 
   @Test

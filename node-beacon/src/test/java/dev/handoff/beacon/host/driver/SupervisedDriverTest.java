@@ -64,6 +64,16 @@ class SupervisedDriverTest {
   }
 
   @Test
+  void aRecheckFindsAProcessThatWasStartedAfterTheFirstInspection() throws Exception {
+    Service service = sh("exec sleep 1000");
+    driver.inspect(service, new Task(1));
+
+    start(service);
+
+    assertEquals(new InspectionResult.Runs(), driver.recheck(service, new Task(3)));
+  }
+
+  @Test
   void saysWhyAProcessCannotBeStarted() throws Exception {
     Service missing = Plans.process("web", List.of("/no/such/program"));
 

@@ -113,20 +113,21 @@ class AllowedCommandsTest {
     assertEquals(
         "the beacon.yaml of this machine does not allow web to set BASH_ENV: add BASH_ENV=VALUE to"
             + " 'environment' of 'allow' in beacon_settings, and enroll again",
-        allowing("/bin/echo").refusalReason("web", echo("BASH_ENV", "/tmp/script")));
+        allowing("/bin/echo").allowListViolation("web", echo("BASH_ENV", "/tmp/script")));
   }
 
   @Test
   void allowedVariableAcceptsAnyValue() {
-    assertNull(allowing(Names.of("PORT"), "/bin/echo").refusalReason("web", echo("PORT", "80")));
+    assertNull(
+        allowing(Names.of("PORT"), "/bin/echo").allowListViolation("web", echo("PORT", "80")));
   }
 
   @Test
   void variableWithFixedValueRejectsOthers() {
     AllowedCommands commands = allowing(Names.of("MODE=live"), "/bin/echo");
 
-    assertNull(commands.refusalReason("web", echo("MODE", "live")));
-    assertNotNull(commands.refusalReason("web", echo("MODE", "test")));
+    assertNull(commands.allowListViolation("web", echo("MODE", "live")));
+    assertNotNull(commands.allowListViolation("web", echo("MODE", "test")));
   }
 
   private static ServiceType.Supervised echo(String variable, String value) {

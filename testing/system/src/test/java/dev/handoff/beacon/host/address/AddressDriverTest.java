@@ -2,6 +2,7 @@ package dev.handoff.beacon.host.address;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.handoff.beacon.host.exec.CommandRun;
 import dev.handoff.beacon.host.exec.Task;
@@ -15,6 +16,7 @@ import dev.handoff.testing.Tool;
 import java.net.NetworkInterface;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
@@ -145,6 +147,24 @@ class AddressDriverTest {
             "no interface of this machine has an address of its own in the network of 127.77.0.2: name one as"
                 + " 'interface' in beacon.yaml"),
         new AddressDriver("nothing0", null, _ -> {}).start(other, new Task(1)));
+  }
+
+  @Test
+  void aBackupFindsOutThatNoInterfaceCanTakeTheAddress() {
+    Service vip = onMachine(Address.PrivateIp.inboundOnly("vip", "127.77.0.2", 32));
+    AddressDriver renamed = new AddressDriver("nothing0", (_, _) -> List.of(), _ -> {});
+
+    String problem = renamed.findInstallationProblem(vip, new Task(1)).orElseThrow();
+
+    assertTrue(problem.startsWith("no interface of this machine"), problem);
+  }
+
+  @Test
+  void aBackupIsReadyAlthoughTheCloudDoesNotListTheAddressYet() {
+    Service vip = onMachine(Address.PrivateIp.inboundOnly("vip", "127.77.0.2", 32));
+    AddressDriver backup = new AddressDriver("lo", (_, _) -> List.of(), _ -> {});
+
+    assertEquals(Optional.empty(), backup.findInstallationProblem(vip, new Task(1)));
   }
 
   private static Service onMachine(Address address) {

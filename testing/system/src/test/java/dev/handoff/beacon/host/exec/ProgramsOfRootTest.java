@@ -3,11 +3,13 @@ package dev.handoff.beacon.host.exec;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.handoff.beacon.Plans;
 import dev.handoff.beacon.config.Allowed;
 import dev.handoff.beacon.config.Allowed.Names;
+import dev.handoff.beacon.host.driver.BackupChecks;
 import dev.handoff.beacon.host.driver.CommandDriver;
 import dev.handoff.beacon.host.driver.ServiceDriver;
 import dev.handoff.beacon.host.driver.SupervisedDriver;
@@ -28,6 +30,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -120,6 +123,24 @@ class ProgramsOfRootTest {
   }
 
   @Test
+  void aMissingStartCommandDoesNotHideAnUnsafeStopCommand() throws Exception {
+    List<String> stop = List.of(giveAway(script).toString());
+    ServiceType kind = new ServiceType.Command(List.of("/data/start"), stop, List.of("true"));
+
+    String obstacle = findStartObstacle(new CommandDriver(state, anything), kind);
+
+    assertRefused(script, String.valueOf(obstacle));
+  }
+
+  @Test
+  void anInterpreterOnADiskThatIsNotMountedIsNoObstacleForABackup() throws Exception {
+    List<String> command = List.of(script("serve", folder + "/data/venv/python").toString());
+    ServiceType kind = new ServiceType.Supervised(command, Map.of(), null);
+
+    assertNull(findStartObstacle(new SupervisedDriver(state, anything, (_, _) -> {}), kind));
+  }
+
+  @Test
   void runsTheProgramThatItCheckedWhateverPathTheSpecSets() throws Exception {
     giveAway(script("home/true", "/bin/sh"));
     ServiceType kind =
@@ -139,7 +160,12 @@ class ProgramsOfRootTest {
     TaskResult started = driver.start(service, new Task(1));
 
     assertRefused(script, assertInstanceOf(TaskResult.Failed.class, started).detail());
-    assertRefused(script, String.valueOf(driver.refusalReason(service)));
+    assertRefused(script, String.valueOf(findStartObstacle(driver, kind)));
+  }
+
+  private @Nullable String findStartObstacle(ServiceDriver driver, ServiceType kind)
+      throws InterruptedException {
+    return new BackupChecks(anything).findStartObstacle(Plans.service("web", kind), driver, 0);
   }
 
   private void assertRefused(Path culprit, String why) {
