@@ -203,7 +203,7 @@ class BackupReachTest {
     cluster.schedule();
 
     assertEquals(
-        List.of("httpd runs on node-b but could not start again: unknown keyword"),
+        List.of("node-b would not be able to restart httpd: unknown keyword"),
         cluster.events(ClusterEvent.WarningRaised.class).stream()
             .map(raised -> raised.warning().describe())
             .toList());

@@ -293,7 +293,7 @@ class TestedBackupTest extends ScriptedCluster {
     pass(Duration.ofMinutes(3));
 
     assertEquals(List.of("b"), candidates);
-    assertMailedAndCleared("httpd runs on b but could not start again");
+    assertMailedAndCleared("b would not be able to restart httpd");
   }
 
   @Test
