@@ -161,10 +161,11 @@ abstract class NatCase {
                     .containsAll(connections(owner, "conntrack -L --src-nat 2>/dev/null")));
   }
 
+  /** Returns the protocol, the addresses and the source port of each connection in a list. */
   private List<String> connections(Host node, String list) throws Exception {
     String filter =
         " | grep -E '^udp|ESTABLISHED' | grep -vF -e UNREPLIED -e 198.51.100.8"
-            + " | grep -oE 'src=10.0.9.[0-9]+ [^ ]+ sport=[0-9]+' || :";
+            + " | sed -En 's/^([a-z]+) .* (src=10.0.9.[0-9]+ [^ ]+ sport=[0-9]+).*/\\1 \\2/p'";
     return on(node, list + filter).lines().toList();
   }
 
