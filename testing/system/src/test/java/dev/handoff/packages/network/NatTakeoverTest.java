@@ -1,6 +1,7 @@
 package dev.handoff.packages.network;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.handoff.testbed.Host;
@@ -23,6 +24,12 @@ class NatTakeoverTest extends NatCase {
       "nft 'table inet site { chain wall { type filter hook input priority 9; udp dport 3780 drop; }; }'";
 
   private static final String OUT_OF_TIME = "needs more than 2 s to delete its own UDP entries";
+  private static final String TRANSLATED = "conntrack -L --src-nat 2>/dev/null";
+  private static final String NEVER_ASK_FOR_COPIES = "systemctl stop handoff-nat@upkeep";
+
+  // The start gets a session of its own, so that a program that it calls can kill all of it.
+  private static final String KILLABLE_START = "setsid -w " + FLOWS + "start || :; ";
+  private static final String KILL_START = "kill -9 -$(cut -d \" \" -f 6 /proc/self/stat) $$";
 
   @Test
   void keepsAllConnectionsWhileOthersExpireAndAppear() throws Exception {
@@ -31,6 +38,9 @@ class NatTakeoverTest extends NatCase {
     try {
       Traffic flows = gatewayUnderLoad(2500);
       for (Host to : List.of(B, A, B, A)) {
+        // Without this note, the move is no quick failback. The start takes the node's entries for
+        // those of early packets, and must delete thousands of them while they expire.
+        on(to, "rm -f /run/handoff-nat/stopped");
         assertSurvivesAMoveTo(to, flows);
       }
     } finally {
@@ -69,9 +79,9 @@ class NatTakeoverTest extends NatCase {
   }
 
   /**
-   * Demands the recipe's limit: the kernel refuses nothing, unless the start reports that its
-   * deletion ran out of time. Then it refuses at most 1 % of the copies, and only UDP flows whose
-   * port is taken. The start's own count is a lower bound, so this reads conntrackd's log.
+   * Demands the recipe's limit for a quick failback: the kernel refuses at most 1 % of the copies,
+   * and only UDP flows whose port is taken. The start's own count is a lower bound, so this reads
+   * conntrackd's log.
    */
   private void assertFailbackCostsAtMostAFewUdpFlows(Host node, Traffic flows) throws Exception {
     awaitCopiesOn(node);
@@ -86,15 +96,12 @@ class NatTakeoverTest extends NatCase {
     int committed = number("Committed (\\d+) new entries", log);
     int refused = number("(\\d+) entries can't be committed", log);
     System.out.printf("%s: %d committed, %d refused; %s%n", node.name(), committed, refused, said);
-    if (said.contains(OUT_OF_TIME)) {
-      assertEquals(refused, log.lines().filter(line -> line.startsWith("udp ")).count(), evidence);
-      assertEquals(refused, log.lines().filter(line -> line.endsWith("exists")).count(), evidence);
-      assertTrue(refused <= committed / 100, evidence);
-      assertTrue(number("(\\d+) of the peer's", said) <= refused, evidence);
-    } else {
-      assertEquals("", said, evidence);
-      assertEquals(0, refused, evidence);
-    }
+    assertEquals(refused, log.lines().filter(line -> line.startsWith("udp ")).count(), evidence);
+    assertEquals(refused, log.lines().filter(line -> line.endsWith("exists")).count(), evidence);
+    assertTrue(refused <= committed / 100, evidence);
+    int reported = number("(\\d+) of the peer's", said);
+    assertTrue(reported <= refused, evidence);
+    assertTrue(said.isEmpty() || reported > 0 || said.contains(OUT_OF_TIME), evidence);
     // The lookups go to another server, so they cannot take the ports of these UDP flows.
     flows.assertAlive("after a move to " + node.name());
   }
@@ -123,17 +130,9 @@ class NatTakeoverTest extends NatCase {
   void deletionThatRunsOutOfTimeCostsOnlyTheUdpFlowAndIsReported() throws Exception {
     Traffic flows = gateway();
     giveOneUdpPortToAClientOnEachNode();
-    // This stands for the thousands of old entries that the deletion meets first on a busy node.
-    on(
-        B,
-        """
-        mkdir -p /opt/slow
-        printf '#!/bin/sh\\n[ "$1" != -D ] || sleep 9\\nexec /usr/sbin/conntrack "$@"' >/opt/slow/conntrack
-        chmod +x /opt/slow/conntrack
-        """);
 
     // The route moves last here, so that no other flow takes a port on the backup.
-    String said = on(B, "PATH=/opt/slow:$PATH " + FLOWS + "start");
+    String said = startWithASlowDeletion(B);
     pointTo(B);
 
     assertContains("src=10.0.9.78", on(B, "conntrack -L -p udp --reply-port-dst 9077"));
@@ -143,12 +142,96 @@ class NatTakeoverTest extends NatCase {
     flows.assertAlive("after a deletion that ran out of time");
   }
 
+  /** The delay stands for the many entries that early packets create on a busy node. */
+  private String startWithASlowDeletion(Host node) throws Exception {
+    return on(node, wrap("conntrack", "[ $1 != -D ] || sleep 9") + FLOWS + "start");
+  }
+
+  /** Returns a prefix for a command, which makes each of its calls of a program run code first. */
+  private static String wrap(String program, String code) {
+    return """
+    folder=$(mktemp -d -p /opt)
+    printf '%%s\\n' '#!/bin/sh' '%2$s' 'exec /usr/sbin/%1$s "$@"' >$folder/%1$s
+    chmod +x $folder/%1$s
+    PATH=$folder:$PATH\s\
+    """
+        .formatted(program, code);
+  }
+
   /** The backup's flow is one whose first packet arrives between the move and the start. */
   private void giveOneUdpPortToAClientOnEachNode() throws Exception {
     String flow = "conntrack -I -t 120 -u SEEN_REPLY -p udp -d 198.51.100.77 --sport 77 --dport 77";
     on(A, flow + " -s 10.0.9.77 -n 10.0.1.10:9077");
     on(B, flow + " -s 10.0.9.78 -n 10.0.2.10:9077");
     awaitCopiesOn(B);
+  }
+
+  /** Nothing in the product waits for the copies, so a failback can come before them. */
+  @Test
+  void quickFailbackKeepsTheFlowsWhoseCopiesHaveNotArrived() throws Exception {
+    Traffic flows = gateway();
+    on(A, NEVER_ASK_FOR_COPIES);
+    assertSurvivesAMoveTo(B, flows);
+    machine(A).await("the announcement", () -> hasAnAnnouncement(A));
+    // The node has heard that its peer serves, and has the copy of only one, new connection.
+    on(A, CONNTRACKD + "-f external");
+    flows.hold(1);
+    machine(A).await("the copy", () -> on(A, CONNTRACKD + "-e").contains("ESTABLISHED"));
+
+    assertEquals("", moveTo(A));
+
+    flows.assertAlive("after a quick failback");
+  }
+
+  @Test
+  void flowThatATakeoverHasRepairedKeepsItsPortAtTheNextMove() throws Exception {
+    gateway();
+    on(A, NEVER_ASK_FOR_COPIES);
+    String flow = " -p udp -s 10.0.9.77 -d 198.51.100.77 --sport 77 --dport 77";
+    on(A, "conntrack -I -t 120 -u SEEN_REPLY -n 10.0.1.10:9077" + flow);
+    // A packet that comes before the start gets a wrong port, which the former owner copies.
+    on(B, "conntrack -I -t 120 -u SEEN_REPLY -n 10.0.2.10:60000" + flow);
+    awaitCopiesOn(A);
+    awaitCopiesOn(B);
+    on(A, FLOWS + "stop");
+    startWithASlowDeletion(B);
+    pointTo(B);
+    awaitCopiesOn(A);
+
+    moveTo(A);
+
+    assertContains("dport=9077", on(A, "conntrack -L -s 10.0.9.77 2>/dev/null"));
+  }
+
+  /** The backup asks for all connections at the first announcement, so that must not be early. */
+  @Test
+  void nodeDoesNotAnnounceItselfBeforeItsCommit() throws Exception {
+    gateway();
+    awaitCopiesOn(B);
+    on(A, FLOWS + "stop");
+
+    // The delay is longer than a round of the upkeep.
+    on(
+        B,
+        wrap("conntrackd", "[ $3 != -c ] || { sleep 5; %s; }".formatted(KILL_START))
+            + KILLABLE_START);
+
+    assertFalse(hasAnAnnouncement(A));
+  }
+
+  @Test
+  void entriesOfAStartThatWasKilledAreDeleted() throws Exception {
+    gateway();
+    awaitCopiesOn(B);
+
+    on(B, wrap("conntrackd", "[ $3 != -f ] || " + KILL_START) + KILLABLE_START + FLOWS + "stop");
+
+    assertContains("10.0.9.10", on(B, TRANSLATED));
+    machine(B).await("an empty table", () -> on(B, TRANSLATED).isEmpty());
+  }
+
+  private boolean hasAnAnnouncement(Host node) throws Exception {
+    return machine(node).run("test -e /run/handoff-nat/announced").code() == 0;
   }
 
   @Test
@@ -270,7 +353,7 @@ class NatTakeoverTest extends NatCase {
     Traffic flows = gateway();
     assertSurvivesAMoveTo(B, flows);
 
-    machine(A).await("an empty table", () -> on(A, "conntrack -L --src-nat 2>/dev/null").isEmpty());
+    machine(A).await("an empty table", () -> on(A, TRANSLATED).isEmpty());
 
     assertSurvivesAMoveTo(A, flows);
   }

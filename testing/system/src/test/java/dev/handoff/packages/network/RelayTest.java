@@ -44,6 +44,9 @@ final class RelayTest {
       }
       """;
 
+  /** The first byte of a message that replaces a copy. */
+  private static final String NEW = "10";
+
   // The attribute for the translated source, with 10.0.1.10 and with 10.0.2.10.
   private static final String FROM_THE_PEER = "0008000c0a00010a";
   private static final String FROM_THIS_NODE = "0008000c0a00020a";
@@ -78,6 +81,16 @@ final class RelayTest {
     String result = translated(recorded(name));
 
     assertTrue(result.contains(timeout(seconds) + FROM_THIS_NODE), result);
+  }
+
+  /** The first byte is the version and the type, which is 0 for "new" and 1 for "update". */
+  @ParameterizedTest
+  @CsvSource({"udp-unanswered, 10", "udp-stream, 11", "tcp-closed, 11"})
+  void aCorrectedMessageIsNewSoThatItReplacesTheCopy(String name, String first) throws IOException {
+    String copy = recorded(name);
+    assertTrue(copy.startsWith(first), copy);
+
+    assertEquals(NEW, translated(copy).substring(0, 2));
   }
 
   @ParameterizedTest
@@ -158,9 +171,10 @@ final class RelayTest {
         .substring(name.length() + 1);
   }
 
-  /** Returns an open TCP connection's copy with this node's address and timeout. */
+  /** Returns an open TCP connection's copy as a new one, with this node's address and timeout. */
   private static String corrected(String copy) {
-    return copy.replaceFirst("00080006.{8}" + FROM_THE_PEER, timeout(8100) + FROM_THIS_NODE);
+    return (NEW + copy.substring(2))
+        .replaceFirst("00080006.{8}" + FROM_THE_PEER, timeout(8100) + FROM_THIS_NODE);
   }
 
   private static String timeout(int seconds) {
