@@ -142,7 +142,6 @@ final class AwsWiring {
   LambdaResponder responder(Ports ports, Ec2Calls ec2, AwsSettings settings, Metrics metrics) {
     DryRuns dryRuns = new DryRuns(ec2, settings.tables());
     return new LambdaResponder(
-        new Dispatcher(
-            ports, dryRuns::checkPermissions, dryRuns::findDeniedFailoverCalls, metrics));
+        new Dispatcher(ports, dryRuns::checkPermissions, dryRuns::checkFailover, metrics));
   }
 }

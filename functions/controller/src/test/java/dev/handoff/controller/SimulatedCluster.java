@@ -35,6 +35,7 @@ public final class SimulatedCluster {
           case "outside-check-passed" -> checkedFromOutside(true);
           case "outside-check-blocked" -> checkedFromOutside(false);
           case "serving" -> TestCluster.serving(Specs.twoNodes().spec());
+          case "routed" -> TestCluster.serving(SourceCheckTest.ROUTED.spec());
           case "at-the-gateway" -> FallbackTest.atTheGateway();
           case "two-copies" -> withTwoCopies();
           case "backup-checked" -> withCheckedBackup();

@@ -13,9 +13,9 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 
 /**
- * Makes dry runs of a failover's cloud calls at the end of a scheduled run, and saves the denied
- * calls in the cluster's record. The next evaluation warns about them, so a lost tag or permission
- * is noticed while the owner is still healthy.
+ * Makes dry runs of a failover's cloud calls at the end of a scheduled run, and saves the findings
+ * in the cluster's record. The next evaluation warns about them, so a lost tag or permission, or a
+ * source/destination check that was turned on, is noticed while the owner is still healthy.
  */
 public final class PermissionWatch {
 
@@ -26,10 +26,31 @@ public final class PermissionWatch {
     DryRun NONE = _ -> Optional.empty();
 
     /**
-     * Returns the calls that the cloud denies for a cluster, or an empty optional if any dry run
-     * got no answer.
+     * Returns what would make a failover of a cluster fail, or an empty optional if any dry run got
+     * no answer.
      */
-    Optional<List<DeniedCall>> findDeniedCalls(ClusterRecord record);
+    Optional<Findings> check(ClusterRecord record);
+  }
+
+  /**
+   * The result of one cluster's check.
+   *
+   * @param sourceCheckedInterfaces the IDs of the nodes' interfaces that would drop routed traffic
+   */
+  public record Findings(List<DeniedCall> deniedCalls, List<String> sourceCheckedInterfaces) {
+
+    public Findings {
+      deniedCalls = List.copyOf(deniedCalls);
+      sourceCheckedInterfaces = List.copyOf(sourceCheckedInterfaces);
+    }
+
+    /** Returns the record with these findings instead of those of the previous check. */
+    public ClusterRecord applyTo(ClusterRecord record) {
+      return record
+          .withObservations(
+              record.observations().withSourceCheckedInterfaces(sourceCheckedInterfaces))
+          .withDeniedCalls(deniedCalls);
+    }
   }
 
   /**
@@ -63,24 +84,24 @@ public final class PermissionWatch {
             .mapToObj(all::get)
             .filter(record -> !record.isHandingOver() && record.deletion() == null)
             .toList();
-    Parallel.map(due, record -> updateDeniedCalls(record, log));
+    Parallel.map(due, record -> updateFindings(record, log));
   }
 
   /**
-   * Makes a cluster's dry runs, and saves the denied calls if they have changed. Returns whether a
+   * Makes a cluster's dry runs, and saves the findings if they have changed. Returns whether a
    * change was saved. If saving fails, the cluster's next check tries again.
    */
-  private boolean updateDeniedCalls(ClusterRecord checkedRecord, EventLog log) {
+  private boolean updateFindings(ClusterRecord checkedRecord, EventLog log) {
     String cluster = checkedRecord.spec().cluster();
-    List<DeniedCall> denied = dryRun.findDeniedCalls(checkedRecord).orElse(null);
-    if (denied == null || checkedRecord.withDeniedCalls(denied).equals(checkedRecord)) {
+    Findings findings = dryRun.check(checkedRecord).orElse(null);
+    if (findings == null || findings.applyTo(checkedRecord).equals(checkedRecord)) {
       return false;
     }
-    List<String> details = denied.stream().map(DeniedCall::detail).toList();
+    List<String> details = findings.deniedCalls().stream().map(DeniedCall::detail).toList();
     log.info("dry-runs", Map.of("cluster", cluster, "denied", details));
     return store.read(cluster) instanceof ClusterStore.Reading.Found(long version, var record)
         && record.spec().equals(checkedRecord.spec())
-        && store.commit(cluster, version, record.withDeniedCalls(denied))
+        && store.commit(cluster, version, findings.applyTo(record))
             instanceof ClusterStore.Commit.Committed;
   }
 }

@@ -71,7 +71,6 @@ final class NatGatewayMigrationTest {
     bed.deploy(Build.OWN);
     bed.enroll("nat", Files.readString(RECIPE.resolve("allow.yaml")));
     for (VirtualMachine node : bed.nodes()) {
-      bed.account().turnOffSourceCheck(node.host());
       bed.vpc().turnOffSourceCheck(node.host());
       node.sh(Files.readString(RECIPE.resolve("setup.sh")));
     }

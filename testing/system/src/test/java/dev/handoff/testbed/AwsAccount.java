@@ -81,6 +81,10 @@ public final class AwsAccount implements AutoCloseable {
             .instances()
             .getFirst();
     instances.put(node, instance);
+    // Let EC2 report that the source/destination check is off, so that any node can receive a
+    // route. Whether its packets arrive is a setting of the Vpc.
+    ec2.modifyNetworkInterfaceAttribute(
+        r -> r.networkInterfaceId(interfaceOf(node)).sourceDestCheck(check -> check.value(false)));
     ec2.assignPrivateIpAddresses(r ->
         r.networkInterfaceId(interfaceOf(node)).privateIpAddresses(node.addresses().getLast()));
     idByPlaceholder.put("eni-" + placeholder, interfaceOf(node));
@@ -138,15 +142,6 @@ public final class AwsAccount implements AutoCloseable {
 
   String addressOf(String allocation) {
     return allocation.equals(withIds("eipalloc-0ccc")) ? ELASTIC_IP : SECOND_ELASTIC_IP;
-  }
-
-  /**
-   * Makes EC2 report that a node's source/destination check is off. {@link Vpc} handles the
-   * packets.
-   */
-  public void turnOffSourceCheck(Host node) {
-    ec2.modifyNetworkInterfaceAttribute(
-        r -> r.networkInterfaceId(interfaceOf(node)).sourceDestCheck(check -> check.value(false)));
   }
 
   @Override

@@ -376,6 +376,6 @@ public final class Ec2Network {
         Stream.concat(Stream.ofNullable(eni.privateIpAddress()), privateIps).distinct().toList(),
         subnet,
         Optional.ofNullable(subnets.get(subnet)).map(Subnet::cidrBlock).stream().toList(),
-        !Boolean.FALSE.equals(eni.sourceDestCheck()));
+        Ec2Calls.hasSourceCheck(eni));
   }
 }

@@ -15,6 +15,7 @@ import dev.handoff.controller.serving.Serving;
 import dev.handoff.dispatch.Dispatcher;
 import dev.handoff.dispatch.EventLog;
 import dev.handoff.dispatch.Metrics;
+import dev.handoff.dispatch.PermissionWatch.Findings;
 import dev.handoff.events.JournalEntry;
 import dev.handoff.ui.client.ClusterClientException;
 import dev.handoff.ui.dashboard.SimulatedClient;
@@ -36,6 +37,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 final class OneVerdictTest {
 
   private final List<DeniedCall> denied = new ArrayList<>();
+  private final List<String> sourceChecked = new ArrayList<>();
   private final List<String> log = Collections.synchronizedList(new ArrayList<>());
 
   @ParameterizedTest
@@ -152,6 +154,21 @@ final class OneVerdictTest {
         cluster.subjects().stream().skip(before).toList());
   }
 
+  @ParameterizedTest
+  @CsvSource({"node-a, true", "node-b, false"})
+  void aSourceCheckOnAnyNodeDegradesTheStatusAndNamesTheFix(String node, boolean advisesMove)
+      throws ClusterClientException {
+    SimulatedCluster cluster = SimulatedCluster.after("routed");
+    sourceChecked.add(cluster.spec().node(node).orElseThrow().networkInterface());
+
+    schedule(cluster, 1);
+
+    String status = String.join(" ", StatusText.lines(new SimulatedClient(cluster).status()));
+    assertTrue(status.startsWith("Cluster cluster-1: DEGRADED"), status);
+    assertTrue(status.contains("source_dest_check = false"), status);
+    assertEquals(advisesMove, status.contains("handoff move web"), status);
+  }
+
   @Test
   void aServiceThatRunsEverywhereIsNeverCalledStopped() throws ClusterClientException {
     SimulatedCluster cluster = SimulatedCluster.after("blocked-everywhere");
@@ -204,7 +221,10 @@ final class OneVerdictTest {
   private void schedule(SimulatedCluster cluster, int minutes) {
     Dispatcher function =
         new Dispatcher(
-            cluster.ports(), _ -> List.of(), _ -> Optional.of(List.copyOf(denied)), Metrics.NONE);
+            cluster.ports(),
+            _ -> List.of(),
+            _ -> Optional.of(new Findings(denied, sourceChecked)),
+            Metrics.NONE);
     for (int i = 0; i < minutes; i++) {
       cluster.passAMinute();
       function.runScheduled(new EventLog(log::add, "request"));

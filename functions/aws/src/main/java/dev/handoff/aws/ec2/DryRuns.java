@@ -3,9 +3,11 @@ package dev.handoff.aws.ec2;
 import dev.handoff.controller.record.Assignment;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.controller.record.DeniedCall;
+import dev.handoff.controller.record.PoolMember;
 import dev.handoff.dispatch.Parallel;
 import dev.handoff.dispatch.Permission;
 import dev.handoff.dispatch.Permission.Decision;
+import dev.handoff.dispatch.PermissionWatch.Findings;
 import dev.handoff.dispatch.address.AddressKind;
 import dev.handoff.dispatch.address.AddressKind.RetryMode;
 import dev.handoff.dispatch.address.ChangeResult;
@@ -118,32 +120,36 @@ public final class DryRuns {
   /**
    * Returns the calls that a failover would make and that EC2 denies. The calls for a private IP
    * have no dry run, so this method instead checks the tags that their permission depends on. The
-   * fencing call is checked only for {@code fence: stop}.
+   * fencing call is checked only for {@code fence: stop}. If the spec has a route, the result also
+   * lists the interfaces that would drop its traffic.
    *
-   * @return the denied calls, or an empty Optional if the result is unknown, for example because
+   * @return the findings, or an empty Optional if the result is unknown, for example because
    *     EC2 throttled a call or did not respond
    */
-  public Optional<List<DeniedCall>> findDeniedFailoverCalls(ClusterRecord record) {
+  public Optional<Findings> checkFailover(ClusterRecord record) {
     ClusterSpec spec = record.spec();
     List<String> tableIds =
         spec.addresses()
             .flatMap(
                 a -> a instanceof Address.Route route ? route.tables().stream() : Stream.empty())
             .toList();
+    boolean hasPrivateIp = spec.addresses().anyMatch(Address.PrivateIp.class::isInstance);
     List<String> interfaceIds =
-        spec.addresses().noneMatch(Address.PrivateIp.class::isInstance)
+        tableIds.isEmpty() && !hasPrivateIp
             ? List.of()
             : spec.nodes().stream()
                 .flatMap(node -> Stream.ofNullable(node.networkInterface()))
                 .toList();
-    if (!(calls.listRouteTables(tableIds, RetryMode.ONE) instanceof Listing.Complete(var tables))
-        || !(calls.listInterfaces(interfaceIds, RetryMode.ONE)
-            instanceof Listing.Complete(var interfaces))) {
+    if (!(calls.listRouteTables(tableIds, RetryMode.ONE) instanceof Listing.Complete(var tables))) {
+      return Optional.empty();
+    }
+    Listing<NetworkInterface> interfaces = calls.listInterfaces(interfaceIds, RetryMode.ONE);
+    if (hasPrivateIp && interfaces instanceof Listing.Unreadable) {
       return Optional.empty();
     }
     List<FailoverCall> needed = buildFailoverCalls(record, tables);
     List<ChangeResult> results = Parallel.map(needed, each -> sendDryRun(each.dryRun()));
-    List<DeniedCall> denied = new ArrayList<>(findDeniedPrivateIpCalls(record, interfaces));
+    List<DeniedCall> denied = new ArrayList<>(findDeniedPrivateIpCalls(record, interfaces.resourcesById()));
     for (int i = 0; i < needed.size(); i++) {
       FailoverCall each = needed.get(i);
       ChangeResult result = results.get(i);
@@ -160,7 +166,31 @@ public final class DryRuns {
         return Optional.empty();
       }
     }
-    return Optional.of(denied);
+    return Optional.of(
+        new Findings(
+            denied,
+            tableIds.isEmpty() ? List.of() : findSourceCheckedInterfaces(record, interfaces)));
+  }
+
+  /**
+   * Returns the nodes' interfaces whose source/destination check is on, or the previous result if
+   * EC2 has not listed the interfaces. A pool member that is still being prepared is skipped. The
+   * controller has just turned its check off, and EC2 may not show that yet.
+   */
+  private static List<String> findSourceCheckedInterfaces(
+      ClusterRecord record, Listing<NetworkInterface> interfaces) {
+    if (interfaces instanceof Listing.Unreadable) {
+      return record.observations().sourceCheckedInterfaces();
+    }
+    return record.spec().nodes().stream()
+        .filter(node -> {
+          PoolMember member = record.members().get(node.name());
+          return member == null || !member.awaitsLaunchHook();
+        })
+        .flatMap(node -> Stream.ofNullable(interfaces.get(node.networkInterface())))
+        .filter(Ec2Calls::hasSourceCheck)
+        .map(NetworkInterface::networkInterfaceId)
+        .toList();
   }
 
   /**
@@ -172,7 +202,7 @@ public final class DryRuns {
     List<DeniedCall> denied = new ArrayList<>();
     for (NodeSpec node : record.spec().nodes()) {
       String eni = node.networkInterface();
-      NetworkInterface described = interfaces.get(eni);
+      NetworkInterface described = eni == null ? null : interfaces.get(eni);
       if (eni == null
           || (described != null && Ec2Calls.hasInstallationTag(described.tagSet(), installation))) {
         continue;

@@ -353,6 +353,11 @@ public final class Ec2Calls {
         .anyMatch(tag -> "handoff".equals(tag.key()) && installation.equals(tag.value()));
   }
 
+  /** Returns whether EC2 reports that an interface's source/destination check is on. */
+  public static boolean hasSourceCheck(NetworkInterface networkInterface) {
+    return Boolean.TRUE.equals(networkInterface.sourceDestCheck());
+  }
+
   static Filter buildFilter(String name, List<String> values) {
     return Filter.builder().name(name).values(values).build();
   }

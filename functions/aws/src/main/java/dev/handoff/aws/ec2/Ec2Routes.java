@@ -2,6 +2,7 @@ package dev.handoff.aws.ec2;
 
 import dev.handoff.controller.port.Addresses.Located;
 import dev.handoff.controller.port.Addresses.Place;
+import dev.handoff.controller.record.SourceCheck;
 import dev.handoff.dispatch.address.AddressKind;
 import dev.handoff.dispatch.address.ChangeResult;
 import dev.handoff.dispatch.address.NextHop;
@@ -18,6 +19,7 @@ import java.util.SequencedMap;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import software.amazon.awssdk.services.ec2.Ec2Client;
+import software.amazon.awssdk.services.ec2.model.NetworkInterface;
 import software.amazon.awssdk.services.ec2.model.RouteTable;
 
 /**
@@ -92,9 +94,40 @@ final class Ec2Routes implements RouteKind {
    * Sends a {@code ReplaceRoute} dry run for each table, if the route points to a node. The call
    * names the route's current target, because EC2 emulators ignore DryRun for routes and would
    * change the route. The target does not affect the permission, which depends only on the table.
+   *
+   * <p>The dry run also fails if the new target would drop the routed traffic, although EC2 would
+   * accept the call.
    */
   @Override
   public ChangeResult dryRun(ClusterSpec spec, Route route, Place place, String networkInterface) {
+    return refuseIfSourceCheckIsOn(spec, networkInterface)
+        .orElseGet(() -> dryRunReplaceRoute(spec, route, place));
+  }
+
+  /**
+   * Returns a failure if EC2 reports that an interface's source/destination check is on. If the
+   * interface cannot be read, the switchover is allowed.
+   */
+  private Optional<ChangeResult> refuseIfSourceCheckIsOn(
+      ClusterSpec spec, String networkInterface) {
+    NetworkInterface described =
+        calls.listInterfaces(List.of(networkInterface), RetryMode.ONE).get(networkInterface);
+    if (described == null || !Ec2Calls.hasSourceCheck(described)) {
+      return Optional.empty();
+    }
+    return AddressKind.findNodeByInterface(spec, networkInterface)
+        .flatMap(spec::node)
+        .map(node -> {
+          String detail = new SourceCheck(node.name(), networkInterface).describe();
+          // Report a temporary failure for a pool member, because the controller turns its check
+          // off by itself. A refusal would be held against the member until a cleanup.
+          return node.isPoolMember()
+              ? new ChangeResult.GivenUp(detail, false)
+              : ChangeResult.refused(detail);
+        });
+  }
+
+  private ChangeResult dryRunReplaceRoute(ClusterSpec spec, Route route, Place place) {
     String currentInterface =
         place instanceof Place.AtNode(String node)
             ? spec.node(node).map(NodeSpec::networkInterface).orElse(null)

@@ -11,6 +11,7 @@ import dev.handoff.controller.record.DeniedCall;
 import dev.handoff.controller.record.Phase;
 import dev.handoff.dispatch.Permission;
 import dev.handoff.dispatch.Permission.Decision;
+import dev.handoff.dispatch.PermissionWatch.Findings;
 import dev.handoff.dispatch.SystemTime;
 import dev.handoff.events.spec.Address;
 import dev.handoff.events.spec.ClusterSpec;
@@ -211,7 +212,7 @@ class DryRunsTest {
 
   private Optional<List<DeniedCall>> deniedInTheSchedule() {
     front.always("DescribeRouteTables", Fault.EMPTY_LIST);
-    return dryRuns.findDeniedFailoverCalls(servedByN1());
+    return dryRuns.checkFailover(servedByN1()).map(Findings::deniedCalls);
   }
 
   private static ClusterRecord servedByN1() {

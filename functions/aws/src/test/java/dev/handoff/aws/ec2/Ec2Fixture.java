@@ -139,12 +139,21 @@ public final class Ec2Fixture implements AutoCloseable {
             .instances()
             .getFirst();
     String eni = instance.networkInterfaces().getFirst().networkInterfaceId();
+    setSourceCheck(eni, false);
     return NodeSpec.declared(name, instance.instanceId(), eni, Map.of());
   }
 
   private NodeSpec node(String name) {
     String instance = "i-%08x%s".formatted(NETWORKS.get(), name);
-    return NodeSpec.declared(name, instance, networkInterface(), Map.of());
+    String eni = networkInterface();
+    setSourceCheck(eni, false);
+    return NodeSpec.declared(name, instance, eni, Map.of());
+  }
+
+  /** Turns the source/destination check of an interface on or off. */
+  void setSourceCheck(String eni, boolean on) {
+    ec2.modifyNetworkInterfaceAttribute(
+        r -> r.networkInterfaceId(eni).sourceDestCheck(check -> check.value(on)));
   }
 
   /** Creates an Auto Scaling group of one instance, which has the tag {@code handoff}. */

@@ -124,7 +124,10 @@ record Clients(State state, List<String> addresses, String sentence) {
       ClusterRecord record, GroupSpec group, ServiceStatus status, boolean isRecoveryStuck) {
     Assignment assignment = record.group(group.name());
     if (status.isServed()) {
-      return State.SERVED;
+      // The node's monitors pass even if the cloud drops the routed traffic before it arrives.
+      return record.findSourceCheck(group, String.valueOf(status.node())).isPresent()
+          ? State.UNKNOWN
+          : State.SERVED;
     }
     if (status.outage() == ServiceStatus.Outage.INTENDED) {
       return State.STOPPED;

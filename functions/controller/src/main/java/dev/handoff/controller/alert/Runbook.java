@@ -35,6 +35,12 @@ final class Runbook {
       1. Apply your current spec, which is the file 'cluster.yaml'. Handoff then creates a new record and accepts the services where they are running, without stopping any of them:
           handoff apply cluster.yaml
       2. If you had banned nodes, put nodes on standby or turned on maintenance mode, run those commands again.
+      # source-check-on
+      1. Turn the check off with the 'aws' command under 'Why' in the email. 'handoff doctor' prints the same command.
+      2. If the email says 'It is the owner', and you cannot turn the check off at once, run 'handoff move GROUP'.
+      3. If Terraform manages the node, set 'source_dest_check = false' on its 'aws_instance' or 'aws_network_interface'. Otherwise Terraform will turn the check on again.
+      4. If a switchover to NODE was refused in the meantime, clear that refusal:
+          handoff cleanup GROUP
       # fails-everywhere
       1. If the email says 'The spec was changed shortly before', review the change of the spec. A monitor with the wrong port or path reports a healthy service as failed. If you find a mistake, correct the spec and run 'handoff apply cluster.yaml'.
       2. If the email says 'still starting after its start-timeout', read the service's log on NODE with 'journalctl -u UNIT'. If the unit is making progress, as in a crash recovery, wait: Handoff lets it finish, but an apply that changes the service may begin the start again. If it hangs, stop it with 'sudo systemctl stop UNIT', and Handoff retries.

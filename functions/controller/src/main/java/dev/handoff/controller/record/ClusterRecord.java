@@ -15,6 +15,7 @@ import dev.handoff.events.spec.BeatSpec;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.FirstStep;
 import dev.handoff.events.spec.GroupSpec;
+import dev.handoff.events.spec.NodeSpec;
 import dev.handoff.events.spec.SortedCopy;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Instant;
@@ -407,6 +408,19 @@ public record ClusterRecord(
     return observations.deniedCalls().stream()
         .filter(call -> call.isNeededForFailover(group, owner, target))
         .toList();
+  }
+
+  /**
+   * Returns the source/destination check that makes a node drop the traffic of a group's routes, or
+   * empty if the group has no route or the node's check is not known to be on.
+   */
+  public Optional<SourceCheck> findSourceCheck(GroupSpec group, String node) {
+    return spec.node(node)
+        .map(NodeSpec::networkInterface)
+        .filter(observations.sourceCheckedInterfaces()::contains)
+        .filter(_ ->
+            group(group.name()).addresses(group).stream().anyMatch(Address.Route.class::isInstance))
+        .map(networkInterface -> new SourceCheck(node, networkInterface));
   }
 
   /**

@@ -16,6 +16,9 @@ import org.jspecify.annotations.Nullable;
  * @param publicIps the IP address of each address that the spec names by an id, keyed by that id
  * @param deniedCalls the calls that a failover needs and that the cloud denied in the last dry runs
  * @param permittedRoutes the names of the routes whose dry run has passed since the last apply
+ * @param sourceCheckedInterfaces the IDs of the nodes' interfaces whose {@linkplain SourceCheck
+ *     source/destination check} was on when they were last read. Placement ignores this list,
+ *     because the check may have been turned off since
  * @param controllerVersion the version of the controller that last committed a decision, or null if
  *     it is unknown
  */
@@ -25,15 +28,17 @@ public record ObservationCache(
     Map<String, String> publicIps,
     List<DeniedCall> deniedCalls,
     List<String> permittedRoutes,
+    List<String> sourceCheckedInterfaces,
     @Nullable String controllerVersion)
     implements ObservationCacheBuilder.With {
 
   static final ObservationCache NONE =
-      new ObservationCache(null, Map.of(), List.of(), List.of(), null);
+      new ObservationCache(null, Map.of(), List.of(), List.of(), List.of(), null);
 
   public ObservationCache {
     publicIps = SortedCopy.of(publicIps);
     deniedCalls = List.copyOf(deniedCalls);
     permittedRoutes = List.copyOf(permittedRoutes);
+    sourceCheckedInterfaces = List.copyOf(sourceCheckedInterfaces);
   }
 }

@@ -2,6 +2,7 @@ package dev.handoff.dispatch.preflight;
 
 import dev.handoff.config.Networks;
 import dev.handoff.config.Suggestion;
+import dev.handoff.controller.record.SourceCheck;
 import dev.handoff.dispatch.preflight.CloudNetwork.DefaultRoute;
 import dev.handoff.dispatch.preflight.CloudNetwork.Nic;
 import dev.handoff.events.spec.Address;
@@ -235,15 +236,8 @@ public record Preflight(
               "correct 'interface' or 'instance' of " + name + " in the spec"));
     }
     if (nic.sourceCheck() && spec.addresses().anyMatch(Address.Route.class::isInstance)) {
-      String fix =
-          nic.id().startsWith("eni-")
-              ? "aws ec2 modify-network-interface-attribute --no-source-dest-check --network-interface-id "
-              : "oci network vnic update --skip-source-dest-check true --vnic-id ";
-      findings.add(
-          NetworkFinding.fail(
-              "%s of %s drops routed traffic: its source/destination check is on"
-                  .formatted(nic.id(), name),
-              fix + nic.id()));
+      var check = new SourceCheck(name, nic.id());
+      findings.add(NetworkFinding.fail(check.problem(), check.remedy()));
     }
     for (Address address : spec.addresses().toList()) {
       if (address instanceof Address.ElasticIp ip) {

@@ -5,6 +5,7 @@ import com.oracle.bmc.core.model.RouteRule;
 import com.oracle.bmc.core.model.Vnic;
 import dev.handoff.controller.port.Addresses.Located;
 import dev.handoff.controller.port.Addresses.Place;
+import dev.handoff.controller.record.SourceCheck;
 import dev.handoff.dispatch.address.AddressKind;
 import dev.handoff.dispatch.address.ChangeResult;
 import dev.handoff.dispatch.address.NextHop;
@@ -132,9 +133,7 @@ final class OciRoutes extends OciAddressKind<Route> implements RouteKind {
         ? new OciResult.Refused<>(
             0,
             "SourceDestCheck",
-            ("%s of %s drops routed traffic: its source/destination check is on; oci "
-                    + "network vnic update --vnic-id %s --skip-source-dest-check true")
-                .formatted(to.networkInterface(), to.node().name(), to.networkInterface()))
+            new SourceCheck(to.node().name(), to.networkInterface()).describe())
         : new OciResult.Done<>(to.networkInterface());
   }
 

@@ -62,7 +62,8 @@ class InspectionTest extends OciFaults {
 
     assertTrue(finding.problem().contains(fixture.n2 + " of n2 drops"), finding.problem());
     assertEquals(
-        "oci network vnic update --skip-source-dest-check true --vnic-id " + fixture.n2,
+        "run 'oci network vnic update --skip-source-dest-check true --vnic-id %s', and set 'skip_source_dest_check = true' if Terraform manages the node"
+            .formatted(fixture.n2),
         finding.remedy());
     assertEquals(List.of(), of(OciFixture.privateIp()), "it matters for routes only");
   }

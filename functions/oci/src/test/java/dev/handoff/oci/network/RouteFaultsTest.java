@@ -103,8 +103,7 @@ class RouteFaultsTest extends OciFaults {
     Moved.Refused refused = assertInstanceOf(Moved.Refused.class, move(fixture.route(), "n1"));
 
     assertTrue(refused.detail().contains("source/destination check is on"), refused.detail());
-    assertTrue(
-        refused.detail().contains("--vnic-id " + fixture.n1 + " --skip-source-dest-check true"));
+    assertTrue(refused.detail().contains("--skip-source-dest-check true --vnic-id " + fixture.n1));
     assertEquals(0, count("PUT", TABLES));
   }
 

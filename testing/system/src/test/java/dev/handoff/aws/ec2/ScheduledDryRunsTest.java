@@ -10,6 +10,7 @@ import dev.handoff.controller.port.Samples;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.controller.record.DeniedCall;
 import dev.handoff.controller.record.Phase;
+import dev.handoff.controller.record.PoolMember;
 import dev.handoff.dispatch.SystemTime;
 import dev.handoff.events.spec.Address;
 import dev.handoff.events.spec.ClusterSpec;
@@ -64,7 +65,7 @@ final class ScheduledDryRunsTest {
   }
 
   private ClusterRecord schedule(ClusterRecord record) {
-    return record.withDeniedCalls(dryRuns.findDeniedFailoverCalls(record).orElseThrow());
+    return dryRuns.checkFailover(record).orElseThrow().applyTo(record);
   }
 
   private static List<DeniedCall> towardsN2(ClusterRecord record) {
@@ -113,5 +114,64 @@ final class ScheduledDryRunsTest {
     serving(world.route());
 
     assertEquals(List.of(), towardsN2(schedule(denied)));
+  }
+
+  @Test
+  void aSourceCheckIsFoundUntilItIsTurnedOffAgain() {
+    ClusterRecord record = schedule(serving(world.route()));
+
+    world.setSourceCheck(interfaceOf("n2"), true);
+    ClusterRecord on = schedule(record);
+    world.setSourceCheck(interfaceOf("n2"), false);
+
+    assertEquals(List.of(interfaceOf("n2")), sourceChecked(on));
+    assertEquals(List.of(), sourceChecked(schedule(on)));
+  }
+
+  @Test
+  void aSourceCheckIsNoFindingWithoutARoute() {
+    world.setSourceCheck(interfaceOf("n2"), true);
+
+    assertEquals(List.of(), sourceChecked(schedule(serving(world.privateIp()))));
+  }
+
+  @Test
+  void aSourceCheckDoesNotRepeatTheDryRunOfTheRoute() {
+    world.setSourceCheck(interfaceOf("n2"), true);
+
+    schedule(schedule(serving(world.route())));
+
+    assertEquals(world.tables.size(), front.calls("ReplaceRoute").size());
+  }
+
+  @Test
+  void theSourceCheckOfAPoolMemberCountsOnlyAfterItsPreparation() {
+    world.setSourceCheck(interfaceOf("n2"), true);
+    PoolMember joining = PoolMember.joining("pool", Instant.EPOCH, false);
+    ClusterRecord record = serving(world.route());
+
+    ClusterRecord early = schedule(record.withMember("n2", joining));
+    ClusterRecord late = schedule(record.withMember("n2", joining.withStage(PoolMember.Stage.READY)));
+
+    assertEquals(List.of(), sourceChecked(early));
+    assertEquals(List.of(interfaceOf("n2")), sourceChecked(late));
+  }
+
+  @Test
+  void unreadableInterfacesKeepTheLastSourceCheckAndDoNotHideADeniedRoute() {
+    world.setSourceCheck(interfaceOf("n2"), true);
+    ClusterRecord record = schedule(serving(world.route()));
+    untag(world.tables.getFirst());
+    front.always("ReplaceRoute", AwsFaults.Fault.FORBID);
+    front.always("DescribeNetworkInterfaces", AwsFaults.Fault.THROTTLE);
+
+    ClusterRecord next = schedule(record);
+
+    assertEquals(List.of(interfaceOf("n2")), sourceChecked(next));
+    assertEquals(1, towardsN2(next).size());
+  }
+
+  private static List<String> sourceChecked(ClusterRecord record) {
+    return record.observations().sourceCheckedInterfaces();
   }
 }

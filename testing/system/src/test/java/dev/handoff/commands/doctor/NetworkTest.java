@@ -124,6 +124,7 @@ final class NetworkTest {
 
     assertEquals(1, checks.size(), checks::toString);
     assertTrue(checks.getFirst().found().contains("of n2 drops"), checks::toString);
+    assertTrue(checks.toString().contains("source_dest_check = false"), checks::toString);
   }
 
   @Test

@@ -132,6 +132,11 @@ class FirstUseIT extends ProxyPairCase {
             .findFirst()
             .orElseThrow()
             .replace("rtb-0aaa", table);
+    // The guide tells the user to turn off the source/destination check for a route.
+    for (String node : List.of("lb1", "lb2", "lb3")) {
+      ec2.modifyNetworkInterfaceAttribute(r ->
+          r.networkInterfaceId(interfaceOf(node)).sourceDestCheck(check -> check.value(false)));
+    }
 
     configure(
         Excerpt.ADD_ADDRESS,

@@ -68,7 +68,6 @@ final class ManualTakeoverTest {
           "[Service]\nExecStartPost=/bin/sh -c 'date >>/run/starts'\n");
       node.sh("systemctl daemon-reload");
       node.write("/var/www/html/index.html", node.name());
-      bed.account().turnOffSourceCheck(node.host());
       bed.vpc().turnOffSourceCheck(node.host());
     }
     bed.deploy(Build.OWN);

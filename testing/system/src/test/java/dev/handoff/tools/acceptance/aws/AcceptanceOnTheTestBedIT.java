@@ -127,7 +127,6 @@ final class AcceptanceOnTheTestBedIT {
     bed.deploy(Build.OWN, LambdaService.Start.FROM_SNAPSHOT);
     bed.enroll("acceptance", "");
     for (VirtualMachine node : bed.nodes()) {
-      bed.account().turnOffSourceCheck(node.host());
       node.sh("systemctl enable handoff-beacon");
     }
     bed.api().setDelays(new Delays(Delays.USUAL.answer(), LAG));
