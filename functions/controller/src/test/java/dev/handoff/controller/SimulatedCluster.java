@@ -65,6 +65,16 @@ public final class SimulatedCluster {
     cluster.node(node).beat();
   }
 
+  /** Lets a node publish this value of a probe. */
+  public void measure(String node, String probe, String value) {
+    cluster.node(node).measures(probe, value);
+  }
+
+  /** Lets a node report that a probe has yet to finish its first run. */
+  public void awaitFirstProbeResult(String node) {
+    cluster.node(node).awaitsFirstProbeResult(true);
+  }
+
   private static TestCluster withBackupCheck(
       @Nullable String obstacle, @Nullable String unchecked) {
     TestCluster cluster = TestCluster.serving(Specs.twoNodes().spec());

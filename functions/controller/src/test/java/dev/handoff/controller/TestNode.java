@@ -318,6 +318,10 @@ final class TestNode {
     attributes.put(attribute, value);
   }
 
+  void awaitsFirstProbeResult(boolean measuring) {
+    beacon = beacon.withMeasuring(measuring);
+  }
+
   void isNoPrimary(String group, String why) {
     beacon = beacon.withNotPrimary(Map.of(group, why));
   }

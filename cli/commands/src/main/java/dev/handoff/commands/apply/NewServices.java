@@ -14,13 +14,14 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /**
- * Waits for the nodes' first reports on the services that a spec adds, and reports which nodes
- * cannot run them. The check runs after the apply, because a node learns of a service only from the
- * stored spec.
+ * Waits for the nodes' first reports on the services that a spec adds and on its probes, and
+ * reports which nodes cannot run them. The check runs after the apply, because a node learns of a
+ * service only from the stored spec.
  *
  * @param names the services that the cluster has never run, or has never run on a backup
+ * @param hasProbes whether the spec has a probe
  */
-record NewServices(ClusterClient cluster, Set<String> names) {
+record NewServices(ClusterClient cluster, Set<String> names, boolean hasProbes) {
 
   /**
    * How long to wait for the nodes' reports. Later problems appear only in {@code handoff status}
@@ -56,7 +57,9 @@ record NewServices(ClusterClient cluster, Set<String> names) {
       services = e.isRefused() ? services : List.of();
     }
     return new NewServices(
-        cluster, services.stream().map(Service::name).collect(Collectors.toSet()));
+        cluster,
+        services.stream().map(Service::name).collect(Collectors.toSet()),
+        spec.namedProbes().findAny().isPresent());
   }
 
   /**
@@ -85,7 +88,7 @@ record NewServices(ClusterClient cluster, Set<String> names) {
    * @throws ClusterClientException if a problem blocks a group's first start or an added service
    */
   void verifyOnNodes(Time time, Consumer<String> warnings) throws ClusterClientException {
-    if (names.isEmpty()) {
+    if (names.isEmpty() && !hasProbes) {
       return;
     }
     ServiceFindings findings;
@@ -97,7 +100,8 @@ record NewServices(ClusterClient cluster, Set<String> names) {
       // exist.
       if (!e.isRefused()) {
         warnings.accept(
-            "it is not known whether the nodes can run the new services: " + e.getMessage());
+            "it is not known whether the nodes can run the new services and probes: "
+                + e.getMessage());
       }
       return;
     }

@@ -3,14 +3,17 @@ package dev.handoff.commands.apply;
 import dev.handoff.controller.adoption.FirstStart;
 import dev.handoff.controller.eligibility.Eligibility;
 import dev.handoff.controller.record.ClusterRecord;
+import dev.handoff.controller.warning.Conditions;
 import dev.handoff.events.ResourceReport.State;
 import dev.handoff.events.Warning;
 import dev.handoff.events.WarningKind;
 import dev.handoff.events.spec.GroupSpec;
+import dev.handoff.events.spec.Probe;
 import dev.handoff.events.spec.Service;
 import dev.handoff.events.spec.ServiceType;
 import dev.handoff.ui.status.ClusterView;
 import dev.handoff.ui.status.ClusterView.GroupView;
+import dev.handoff.ui.status.ClusterView.NodeView;
 import dev.handoff.ui.status.ClusterView.ServiceView;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -19,8 +22,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * A snapshot of the reachable nodes' reports on {@link NewServices}, as messages for the operator:
- * errors, warnings and pending reports.
+ * A snapshot of the reachable nodes' reports on {@link NewServices} and probes, as messages for the
+ * operator: errors, warnings and pending reports.
  */
 final class ServiceFindings {
 
@@ -31,7 +34,8 @@ final class ServiceFindings {
   private final Set<String> pendingReports = new LinkedHashSet<>();
 
   /**
-   * Classifies the nodes' reports on the new services as errors, warnings or still pending.
+   * Classifies the nodes' reports on the new services and on the probes as errors, warnings or
+   * still pending.
    *
    * @param nodes the nodes that have ever sent a heartbeat
    * @param services the names of the new services
@@ -59,6 +63,11 @@ final class ServiceFindings {
             }
           });
     }
+    for (NodeView node : view.nodes()) {
+      if (nodes.contains(node.name()) && !record.node(node.name()).isKnownToBeGone()) {
+        record.spec().namedProbes().forEach(probe -> classifyProbe(probe, node));
+      }
+    }
   }
 
   /** Returns the problems that block a group's first start or an added service. */
@@ -76,6 +85,20 @@ final class ServiceFindings {
   /** Returns one message for each report that a node has yet to send. */
   Set<String> pendingReports() {
     return pendingReports;
+  }
+
+  private void classifyProbe(Probe probe, NodeView node) {
+    if (node.attributes().containsKey(probe.name())
+        || !Conditions.expectsProbeValue(record, probe, node.name())) {
+      return;
+    }
+    findWarning(WarningKind.CHECK_UNAVAILABLE, probe.title(), node.name())
+        .or(() -> findWarning(WarningKind.PLAN_REFUSED, probe.title(), node.name()))
+        .ifPresentOrElse(
+            warning -> warnings.add(warning.describe()),
+            () ->
+                pendingReports.add(
+                    "%s has not reported on %s yet".formatted(node.name(), probe.title())));
   }
 
   private void classifyServiceReports(GroupSpec group, Service service, List<ServiceView> reports) {
@@ -205,9 +228,13 @@ final class ServiceFindings {
 
   /** Returns the warning of this kind about a report's service, or about its whole node. */
   private Optional<Warning> findWarning(WarningKind kind, ServiceView report) {
+    return findWarning(kind, report.name(), report.node());
+  }
+
+  private Optional<Warning> findWarning(WarningKind kind, String resource, String node) {
     return view.warnings().stream()
-        .filter(warning -> warning.kind() == kind && report.node().equals(warning.node()))
-        .filter(warning -> warning.resource() == null || report.name().equals(warning.resource()))
+        .filter(warning -> warning.kind() == kind && node.equals(warning.node()))
+        .filter(warning -> warning.resource() == null || resource.equals(warning.resource()))
         .findFirst();
   }
 

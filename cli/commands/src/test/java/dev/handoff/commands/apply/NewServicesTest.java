@@ -35,6 +35,8 @@ final class NewServicesTest {
             ip: {type: private-ip, address: 10.0.0.50, prefix: 24}
       """;
 
+  private static final String PROBE = "probes: {ready: {type: command, command: [/bin/ready]}}";
+
   private static final String FORBIDDEN = "beacon.yaml does not allow it";
   private static final ResourceReport UNINSPECTED =
       ResourceReport.basic("proxy", State.UNKNOWN, 0, FORBIDDEN);
@@ -144,9 +146,45 @@ final class NewServicesTest {
     assertEquals(List.of(), warnings);
   }
 
+  @Test
+  void aProbeThatANodeCannotRunIsAWarning() throws Exception {
+    applyFirst(SPEC);
+    cluster.measure("node-a", "ready", "1");
+
+    applyNext(SPEC + PROBE);
+
+    assertEquals(1, warnings.size(), warnings::toString);
+    assertTrue(
+        warnings.getFirst().startsWith("probe ready cannot be checked on node-b"),
+        warnings::toString);
+  }
+
+  @Test
+  void aProbeThatRunsOnAllNodesIsNoWarning() throws Exception {
+    applyFirst(SPEC);
+    cluster.measure("node-a", "ready", "1");
+    cluster.measure("node-b", "ready", "0");
+
+    applyNext(SPEC + PROBE);
+
+    assertEquals(List.of(), warnings);
+  }
+
+  @Test
+  void aProbeWithoutAResultIsAwaitedAndThenReportedAsPending() throws Exception {
+    applyFirst(SPEC);
+    cluster.measure("node-a", "ready", "1");
+    cluster.awaitFirstProbeResult("node-b");
+
+    applyNext(SPEC + PROBE);
+
+    assertEquals(
+        List.of("node-b has not reported on probe ready yet; see 'handoff status'"), warnings);
+  }
+
   private void applyFirst(String yaml) throws ClusterClientException {
     cluster.report("node-a", ResourceReport.basic("ip", State.RUNNING, 0, null));
-    apply(yaml, new NewServices(client, Set.of("proxy", "ip")));
+    apply(yaml, new NewServices(client, Set.of("proxy", "ip"), false));
   }
 
   private void applyNext(String yaml) throws ClusterClientException {

@@ -280,7 +280,7 @@ final class Runbook {
       4. The next launch ends the alert. To watch for it:
           handoff status --watch
       # nodes-differ
-      1. Read each node's value under 'Why' in the email. On a node with 'no value', the probe's command fails.
+      1. Read each node's value under 'Why' in the email.
       2. Find out which node has the right files, copy them to the others, and reload the service there.
       3. The warning ends when the values agree. To see them:
           handoff status

@@ -2,6 +2,7 @@ package dev.handoff.simulation.chaos;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertLinesMatch;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.handoff.controller.liveness.Evidence;
@@ -346,8 +347,13 @@ class TestedBackupTest extends ScriptedCluster {
     repairs.forEach(Runnable::run);
     pass(Duration.ofMinutes(2));
 
-    assertEquals(List.of("the nodes differ in certificate: no value on a and b"), listed);
-    assertMailedAndCleared("the nodes differ in certificate");
+    assertLinesMatch(
+        List.of(
+            "probe certificate cannot be checked on a: .*",
+            "probe certificate cannot be checked on b: .*"),
+        listed);
+    mails.removeIf(subject -> subject.contains("cannot be checked on b"));
+    assertMailedAndCleared("probe certificate cannot be checked on a");
   }
 
   @Test
