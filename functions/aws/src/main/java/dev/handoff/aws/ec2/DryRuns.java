@@ -123,8 +123,8 @@ public final class DryRuns {
    * fencing call is checked only for {@code fence: stop}. If the spec has a route, the result also
    * lists the interfaces that would drop its traffic.
    *
-   * @return the findings, or an empty Optional if the result is unknown, for example because
-   *     EC2 throttled a call or did not respond
+   * @return the findings, or an empty Optional if the result is unknown, for example because EC2
+   *     throttled a call or did not respond
    */
   public Optional<Findings> checkFailover(ClusterRecord record) {
     ClusterSpec spec = record.spec();
@@ -149,7 +149,11 @@ public final class DryRuns {
     }
     List<FailoverCall> needed = buildFailoverCalls(record, tables);
     List<ChangeResult> results = Parallel.map(needed, each -> sendDryRun(each.dryRun()));
-    List<DeniedCall> denied = new ArrayList<>(findDeniedPrivateIpCalls(record, interfaces.resourcesById()));
+    List<DeniedCall> denied =
+        new ArrayList<>(findDeniedPrivateIpCalls(record, interfaces.resourcesById()));
+    if (interfaces instanceof Listing.Complete(var listed)) {
+      denied.addAll(findRoutesToMissingInterfaces(record, listed));
+    }
     for (int i = 0; i < needed.size(); i++) {
       FailoverCall each = needed.get(i);
       ChangeResult result = results.get(i);
@@ -191,6 +195,30 @@ public final class DryRuns {
         .filter(Ec2Calls::hasSourceCheck)
         .map(NetworkInterface::networkInterfaceId)
         .toList();
+  }
+
+  /**
+   * Returns the route calls that would fail because a node's interface no longer exists. A route's
+   * dry run cannot show this, because it names only the owner. Pool members are skipped, because
+   * their interface disappears only when they are terminated.
+   */
+  private static List<DeniedCall> findRoutesToMissingInterfaces(
+      ClusterRecord record, Map<String, NetworkInterface> interfaces) {
+    List<Address> routes =
+        record.spec().addresses().filter(Address.Route.class::isInstance).toList();
+    List<DeniedCall> denied = new ArrayList<>();
+    for (NodeSpec node : record.spec().nodes()) {
+      String eni = node.networkInterface();
+      if (eni != null && !node.isPoolMember() && !interfaces.containsKey(eni)) {
+        for (Address route : routes) {
+          String call =
+              "ReplaceRoute of %s to %s (%s not found)"
+                  .formatted(route.displayName(), node.name(), eni);
+          denied.add(new DeniedCall(route.name(), node.name(), call));
+        }
+      }
+    }
+    return denied;
   }
 
   /**

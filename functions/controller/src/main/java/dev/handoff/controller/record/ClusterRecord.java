@@ -387,7 +387,8 @@ public record ClusterRecord(
   /**
    * Returns a copy with the calls that the cloud denied in the latest dry runs. A route that was
    * not denied is recorded as permitted only if its group has an owner, because a route's dry run
-   * is made only against the owner.
+   * is made only against the owner. A denial for a single node does not count, because it does not
+   * come from that dry run.
    */
   public ClusterRecord withDeniedCalls(List<DeniedCall> next) {
     List<String> permitted =
@@ -397,7 +398,9 @@ public record ClusterRecord(
             .flatMap(group -> group(group.name()).addresses(group).stream())
             .filter(Address.Route.class::isInstance)
             .map(Address::name)
-            .filter(route -> next.stream().noneMatch(call -> route.equals(call.address())))
+            .filter(route ->
+                next.stream()
+                    .noneMatch(call -> route.equals(call.address()) && call.node() == null))
             .toList();
     return withObservations(observations.withDeniedCalls(next).withPermittedRoutes(permitted));
   }

@@ -151,7 +151,8 @@ final class ScheduledDryRunsTest {
     ClusterRecord record = serving(world.route());
 
     ClusterRecord early = schedule(record.withMember("n2", joining));
-    ClusterRecord late = schedule(record.withMember("n2", joining.withStage(PoolMember.Stage.READY)));
+    ClusterRecord late =
+        schedule(record.withMember("n2", joining.withStage(PoolMember.Stage.READY)));
 
     assertEquals(List.of(), sourceChecked(early));
     assertEquals(List.of(interfaceOf("n2")), sourceChecked(late));
@@ -169,6 +170,25 @@ final class ScheduledDryRunsTest {
 
     assertEquals(List.of(interfaceOf("n2")), sourceChecked(next));
     assertEquals(1, towardsN2(next).size());
+  }
+
+  @Test
+  void aRouteCannotFailOverToAnInterfaceThatWasDeleted() {
+    ClusterRecord record = schedule(serving(world.route()));
+
+    world.ec2.deleteNetworkInterface(r -> r.networkInterfaceId(interfaceOf("n2")));
+
+    assertTrue(towardsN2(schedule(record)).getFirst().detail().contains("not found"));
+  }
+
+  @Test
+  void aDeletedInterfaceDoesNotRepeatTheDryRunOfTheRoute() {
+    ClusterRecord record = serving(world.route());
+    world.ec2.deleteNetworkInterface(r -> r.networkInterfaceId(interfaceOf("n2")));
+
+    schedule(schedule(record));
+
+    assertEquals(world.tables.size(), front.calls("ReplaceRoute").size());
   }
 
   private static List<String> sourceChecked(ClusterRecord record) {
