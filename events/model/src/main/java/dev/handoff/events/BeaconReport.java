@@ -39,6 +39,8 @@ import org.jspecify.annotations.Nullable;
  *     but has failed fewer than {@value Probe.Primary#FAILURES_IN_A_TIE} times in a row
  * @param notPrimary for each group, the reason why its last {@code follows} check did not pass on
  *     this node, in at most {@value #MAX_REASON_LENGTH} characters
+ * @param probeErrors for each probe whose last run could not measure anything, the reason, in at
+ *     most {@value #MAX_REASON_LENGTH} characters. The probe's last value may still be published
  * @param floatingNameServer the cluster's floating IP that the machine uses as its name server, or
  *     null if it uses none
  * @param kills the most recent SIGKILL of each service that the beacon has killed recently, at most
@@ -57,21 +59,23 @@ public record BeaconReport(
     @Nullable Duration shutdownTook,
     List<String> wavering,
     Map<String, String> notPrimary,
+    Map<String, String> probeErrors,
     @Nullable String floatingNameServer,
     List<KillReport> kills)
     implements BeaconReportBuilder.With {
 
   /**
-   * The maximum length of a reason in {@link #notPrimary}, in characters. The limit is low because
-   * a database replica sends its reason with every heartbeat, and the store charges by size.
+   * The maximum length of a reason in {@link #notPrimary} or {@link #probeErrors}, in characters.
+   * The limit is low because a database replica sends its reason with every heartbeat, and the
+   * store charges by size.
    */
   public static final int MAX_REASON_LENGTH = 130;
 
   /** A report in which every component is null, false or empty. */
   public static final BeaconReport EMPTY =
       new BeaconReport(
-          null, null, null, null, null, null, false, false, null, List.of(), Map.of(), null,
-          List.of());
+          null, null, null, null, null, null, false, false, null, List.of(), Map.of(), Map.of(),
+          null, List.of());
 
   public BeaconReport {
     version = sanitiseText(version);
@@ -86,14 +90,19 @@ public record BeaconReport(
             .limit(Beat.MAX_ELEMENTS)
             .map(name -> PlainText.line(name, Beat.MAX_LENGTH))
             .toList();
-    Map<String, String> reasons = new TreeMap<>();
-    notPrimary.entrySet().stream()
+    notPrimary = sanitiseReasons(notPrimary);
+    probeErrors = sanitiseReasons(probeErrors);
+  }
+
+  private static Map<String, String> sanitiseReasons(Map<String, String> reasons) {
+    Map<String, String> sanitised = new TreeMap<>();
+    reasons.entrySet().stream()
         .limit(Beat.MAX_ELEMENTS)
         .forEach(each ->
-            reasons.put(
+            sanitised.put(
                 PlainText.line(each.getKey(), Beat.MAX_LENGTH),
                 PlainText.line(each.getValue(), MAX_REASON_LENGTH)));
-    notPrimary = SortedCopy.of(reasons);
+    return SortedCopy.of(sanitised);
   }
 
   private static @Nullable String sanitiseText(@Nullable String text) {

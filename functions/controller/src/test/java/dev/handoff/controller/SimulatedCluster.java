@@ -70,9 +70,14 @@ public final class SimulatedCluster {
     cluster.node(node).measures(probe, value);
   }
 
-  /** Lets a node report that a probe has yet to finish its first run. */
-  public void awaitFirstProbeResult(String node) {
-    cluster.node(node).awaitsFirstProbeResult(true);
+  /** Lets a node report that a probe cannot run. */
+  public void failProbe(String node, String probe, String why) {
+    cluster.node(node).cannotRunProbe(probe, why);
+  }
+
+  /** Keeps a node from reading any new plan. */
+  public void delayPlans(String node) {
+    cluster.node(node).takesOverThePlanIn(10_000);
   }
 
   private static TestCluster withBackupCheck(

@@ -318,8 +318,13 @@ final class TestNode {
     attributes.put(attribute, value);
   }
 
-  void awaitsFirstProbeResult(boolean measuring) {
-    beacon = beacon.withMeasuring(measuring);
+  void cannotRunProbe(String probe, String why) {
+    beacon = beacon.withProbeErrors(Map.of(probe, why));
+  }
+
+  /** Withdraws the errors of the probes, as a repair or a restart of the beacon does. */
+  void forgetsProbeErrors() {
+    beacon = beacon.withProbeErrors(Map.of());
   }
 
   void isNoPrimary(String group, String why) {

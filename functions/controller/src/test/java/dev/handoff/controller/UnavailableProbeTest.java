@@ -8,9 +8,10 @@ import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.Probe;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** A probe has a value on node-a, but none on node-b. */
+/** A probe has a value on node-a, but cannot run on node-b. */
 class UnavailableProbeTest {
 
   private static final Duration SECOND = Duration.ofSeconds(1);
@@ -19,6 +20,11 @@ class UnavailableProbeTest {
   private static final ClusterSpec PLAIN = Specs.twoNodes().spec();
 
   private final TestCluster cluster = TestCluster.serving(PLAIN);
+
+  @BeforeEach
+  void theProbeCannotRun() {
+    cluster.node("node-b").cannotRunProbe("disk", "there is no /data");
+  }
 
   @Test
   void aProbeThatCannotRunIsAlertedOnce() {
@@ -29,7 +35,7 @@ class UnavailableProbeTest {
 
   @Test
   void aProbeThatAwaitsItsFirstResultRaisesNothing() {
-    cluster.node("node-b").awaitsFirstProbeResult(true);
+    cluster.node("node-b").forgetsProbeErrors();
 
     applyWithProbe(PLAIN);
 
@@ -37,12 +43,12 @@ class UnavailableProbeTest {
   }
 
   @Test
-  void aNodeThatHasNotReadTheNewSpecRaisesNothing() {
-    cluster.node("node-b").takesOverThePlanIn(10_000);
+  void theWarningDoesNotWaitUntilTheLastValueIsStale() {
+    cluster.node("node-b").measures("disk", "50");
 
     applyWithProbe(PLAIN);
 
-    assertEquals(List.of(), raised());
+    assertEquals(List.of("probe disk cannot be checked on node-b"), raised());
   }
 
   @Test
@@ -56,6 +62,7 @@ class UnavailableProbeTest {
   void aValueEndsTheWarning() {
     applyWithProbe(PLAIN);
 
+    cluster.node("node-b").forgetsProbeErrors();
     cluster.node("node-b").measures("disk", "50");
     passMinutes();
 
@@ -76,7 +83,7 @@ class UnavailableProbeTest {
   void aRestartOfTheBeaconDoesNotEndTheWarning() {
     applyWithProbe(PLAIN);
 
-    cluster.node("node-b").awaitsFirstProbeResult(true);
+    cluster.node("node-b").forgetsProbeErrors();
     passMinutes();
 
     assertEquals(0, countCleared());

@@ -178,6 +178,19 @@ class ProbesTest {
   }
 
   @Test
+  void reportsWhyAProbeCannotRunUntilItRunsAgain() {
+    LoopHarness world = world("1000");
+
+    world.measurements.put("ping", UNKNOWN);
+    world.run(Duration.ofSeconds(2));
+    assertEquals(Map.of("ping", "not permitted"), world.lastBeat().beacon().probeErrors());
+
+    world.measurements.put("ping", new Measurement.Value("1000"));
+    world.run(Duration.ofSeconds(2));
+    assertEquals(Map.of(), world.lastBeat().beacon().probeErrors());
+  }
+
+  @Test
   void withdrawsStaleValue() {
     LoopHarness world = world("1000");
     world.measurements.put("ping", UNKNOWN);

@@ -3,6 +3,7 @@ package dev.handoff.commands.apply;
 import dev.handoff.controller.port.Time;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.events.spec.ClusterSpec;
+import dev.handoff.events.spec.Probe;
 import dev.handoff.events.spec.Service;
 import dev.handoff.ui.client.ClusterClient;
 import dev.handoff.ui.client.ClusterClientException;
@@ -14,14 +15,14 @@ import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
 /**
- * Waits for the nodes' first reports on the services that a spec adds and on its probes, and
- * reports which nodes cannot run them. The check runs after the apply, because a node learns of a
- * service only from the stored spec.
+ * Waits for the nodes' first reports on the services that a spec adds and on the probes that it
+ * adds or changes, and reports which nodes cannot run them. The check runs after the apply, because
+ * a node learns of a service only from the stored spec.
  *
  * @param names the services that the cluster has never run, or has never run on a backup
- * @param hasProbes whether the spec has a probe
+ * @param probes the probes that are new or changed
  */
-record NewServices(ClusterClient cluster, Set<String> names, boolean hasProbes) {
+record NewServices(ClusterClient cluster, Set<String> names, List<Probe> probes) {
 
   /**
    * How long to wait for the nodes' reports. Later problems appear only in {@code handoff status}
@@ -48,18 +49,19 @@ record NewServices(ClusterClient cluster, Set<String> names, boolean hasProbes) 
   static NewServices find(ClusterClient cluster, ClusterSpec spec) {
     List<Service> services =
         spec.groups().stream().flatMap(group -> group.services().stream()).toList();
+    List<Probe> probes = spec.namedProbes().toList();
     try {
       ClusterRecord record = cluster.record();
       services = services.stream().filter(service -> !hasRunBefore(record, service)).toList();
+      probes = probes.stream().filter(probe -> !record.spec().probes().contains(probe)).toList();
     } catch (ClusterClientException e) {
       // If the read was refused, the cluster does not exist yet, so all services are new. After any
       // other error, check no service, because we cannot tell which ones are new.
       services = e.isRefused() ? services : List.of();
+      probes = e.isRefused() ? probes : List.of();
     }
     return new NewServices(
-        cluster,
-        services.stream().map(Service::name).collect(Collectors.toSet()),
-        spec.namedProbes().findAny().isPresent());
+        cluster, services.stream().map(Service::name).collect(Collectors.toSet()), probes);
   }
 
   /**
@@ -88,7 +90,7 @@ record NewServices(ClusterClient cluster, Set<String> names, boolean hasProbes) 
    * @throws ClusterClientException if a problem blocks a group's first start or an added service
    */
   void verifyOnNodes(Time time, Consumer<String> warnings) throws ClusterClientException {
-    if (names.isEmpty() && !hasProbes) {
+    if (names.isEmpty() && probes.isEmpty()) {
       return;
     }
     ServiceFindings findings;
@@ -119,7 +121,7 @@ record NewServices(ClusterClient cluster, Set<String> names, boolean hasProbes) 
     int pollsWithProblem = 0;
     while (true) {
       ServiceFindings findings =
-          new ServiceFindings(cluster.record(), cluster.status(), nodesWithBeacon(), names);
+          new ServiceFindings(cluster.record(), cluster.status(), nodesWithBeacon(), names, probes);
       boolean hasProblem = !findings.errors().isEmpty() || !findings.warnings().isEmpty();
       // After an error, stop waiting for the remaining reports, because the other services may not
       // start until the error is fixed.

@@ -39,9 +39,14 @@ final class ServiceFindings {
    *
    * @param nodes the nodes that have ever sent a heartbeat
    * @param services the names of the new services
+   * @param probes the probes that are new or changed
    */
   ServiceFindings(
-      ClusterRecord record, ClusterView view, List<String> nodes, Set<String> services) {
+      ClusterRecord record,
+      ClusterView view,
+      List<String> nodes,
+      Set<String> services,
+      List<Probe> probes) {
     this.record = record;
     this.view = view;
     for (GroupView groupView : view.groups()) {
@@ -65,7 +70,7 @@ final class ServiceFindings {
     }
     for (NodeView node : view.nodes()) {
       if (nodes.contains(node.name()) && !record.node(node.name()).isKnownToBeGone()) {
-        record.spec().namedProbes().forEach(probe -> classifyProbe(probe, node));
+        probes.forEach(probe -> classifyProbe(probe, node));
       }
     }
   }
@@ -88,17 +93,21 @@ final class ServiceFindings {
   }
 
   private void classifyProbe(Probe probe, NodeView node) {
-    if (node.attributes().containsKey(probe.name())
-        || !Conditions.expectsProbeValue(record, probe, node.name())) {
+    if (!Conditions.expectsProbeValue(record, probe, node.name())) {
       return;
     }
-    findWarning(WarningKind.CHECK_UNAVAILABLE, probe.title(), node.name())
-        .or(() -> findWarning(WarningKind.PLAN_REFUSED, probe.title(), node.name()))
-        .ifPresentOrElse(
-            warning -> warnings.add(warning.describe()),
-            () ->
-                pendingReports.add(
-                    "%s has not reported on %s yet".formatted(node.name(), probe.title())));
+    Optional<Warning> warning =
+        findWarning(WarningKind.PLAN_REFUSED, probe.title(), node.name())
+            .or(() -> findWarning(WarningKind.CHECK_UNAVAILABLE, probe.title(), node.name()));
+    // A node that still follows an earlier plan reports the value of the probe's old definition.
+    boolean hasValue =
+        node.attributes().containsKey(probe.name())
+            && record.node(node.name()).formerPlans() == null;
+    if (warning.isPresent()) {
+      warnings.add(warning.get().describe());
+    } else if (!hasValue) {
+      pendingReports.add("%s has not reported on %s yet".formatted(node.name(), probe.title()));
+    }
   }
 
   private void classifyServiceReports(GroupSpec group, Service service, List<ServiceView> reports) {

@@ -147,25 +147,29 @@ final class NewServicesTest {
   }
 
   @Test
-  void aProbeThatANodeCannotRunIsAWarning() throws Exception {
-    applyFirst(SPEC);
-    cluster.measure("node-a", "ready", "1");
+  void aProbeThatANodeForbidsIsAWarningAlthoughItsOldValueRemains() throws Exception {
+    applyWithAProbeThatRunsOnAllNodes();
+    cluster.failProbe("node-b", "ready", FORBIDDEN);
 
-    applyNext(SPEC + PROBE);
+    applyNext(SPEC + PROBE.replace("/bin/ready", "/bin/other"));
 
-    assertEquals(1, warnings.size(), warnings::toString);
-    assertTrue(
-        warnings.getFirst().startsWith("probe ready cannot be checked on node-b"),
-        warnings::toString);
+    assertEquals(List.of("probe ready cannot be checked on node-b: " + FORBIDDEN), warnings);
+  }
+
+  @Test
+  void theValueOfAProbesOldDefinitionIsNoReportOnTheNewOne() throws Exception {
+    applyWithAProbeThatRunsOnAllNodes();
+    cluster.delayPlans("node-b");
+
+    applyNext(SPEC + PROBE.replace("/bin/ready", "/bin/other"));
+
+    assertEquals(
+        List.of("node-b has not reported on probe ready yet; see 'handoff status'"), warnings);
   }
 
   @Test
   void aProbeThatRunsOnAllNodesIsNoWarning() throws Exception {
-    applyFirst(SPEC);
-    cluster.measure("node-a", "ready", "1");
-    cluster.measure("node-b", "ready", "0");
-
-    applyNext(SPEC + PROBE);
+    applyWithAProbeThatRunsOnAllNodes();
 
     assertEquals(List.of(), warnings);
   }
@@ -174,7 +178,6 @@ final class NewServicesTest {
   void aProbeWithoutAResultIsAwaitedAndThenReportedAsPending() throws Exception {
     applyFirst(SPEC);
     cluster.measure("node-a", "ready", "1");
-    cluster.awaitFirstProbeResult("node-b");
 
     applyNext(SPEC + PROBE);
 
@@ -182,9 +185,16 @@ final class NewServicesTest {
         List.of("node-b has not reported on probe ready yet; see 'handoff status'"), warnings);
   }
 
+  private void applyWithAProbeThatRunsOnAllNodes() throws ClusterClientException {
+    applyFirst(SPEC);
+    cluster.measure("node-a", "ready", "1");
+    cluster.measure("node-b", "ready", "0");
+    applyNext(SPEC + PROBE);
+  }
+
   private void applyFirst(String yaml) throws ClusterClientException {
     cluster.report("node-a", ResourceReport.basic("ip", State.RUNNING, 0, null));
-    apply(yaml, new NewServices(client, Set.of("proxy", "ip"), false));
+    apply(yaml, new NewServices(client, Set.of("proxy", "ip"), List.of()));
   }
 
   private void applyNext(String yaml) throws ClusterClientException {

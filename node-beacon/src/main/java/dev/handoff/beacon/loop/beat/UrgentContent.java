@@ -33,8 +33,9 @@ import org.jspecify.annotations.Nullable;
  * @param readyServices the services that run everywhere and are up, and the other services that
  *     were inspected and could start. A move to this node may be waiting for them
  * @param localState the state of the beacon and the values of its probes
- * @param checks the results of new monitors and of outside checks. They describe the spec or a
- *     peer, so a change in them must not make a node in failsafe mode give up its groups
+ * @param checks the results of new monitors and of outside checks, and the probes that cannot run.
+ *     None of them is a fault of this node's services, so a change in them must not make a node in
+ *     failsafe mode give up its groups
  * @param kills the services that were killed. A kill is journaled immediately, but moves no group
  * @param unreachablePeers the unreachable peers, by node
  */
@@ -70,7 +71,8 @@ public record UrgentContent(
     static final LocalState EMPTY = new LocalState(BeaconReport.EMPTY, Map.of());
 
     static LocalState of(Status status) {
-      return new LocalState(status.beacon().withKills(List.of()), status.attributes());
+      return new LocalState(
+          status.beacon().withKills(List.of()).withProbeErrors(Map.of()), status.attributes());
     }
   }
 
@@ -80,9 +82,14 @@ public record UrgentContent(
    *
    * @param proving the services whose unproven definition has no result yet
    * @param neverPassed the errors of unproven definitions, by service
+   * @param unavailableProbes the probes that cannot run
    */
-  record Checks(Set<String> proving, Map<String, String> neverPassed, List<OutsideReport> outside) {
-    static final Checks EMPTY = new Checks(Set.of(), Map.of(), List.of());
+  record Checks(
+      Set<String> proving,
+      Map<String, String> neverPassed,
+      List<OutsideReport> outside,
+      Set<String> unavailableProbes) {
+    static final Checks EMPTY = new Checks(Set.of(), Map.of(), List.of(), Set.of());
 
     static Checks of(Status status) {
       Set<String> proving = new TreeSet<>();
@@ -95,7 +102,8 @@ public record UrgentContent(
           neverPassed.put(report.resource(), report.neverPassed());
         }
       }
-      return new Checks(proving, neverPassed, status.outside());
+      return new Checks(
+          proving, neverPassed, status.outside(), status.beacon().probeErrors().keySet());
     }
   }
 

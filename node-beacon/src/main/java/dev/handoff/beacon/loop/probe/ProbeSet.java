@@ -123,6 +123,20 @@ public final class ProbeSet {
   }
 
   /**
+   * Returns why each probe's last run could not measure anything, by the probe's name. A {@code
+   * follows} check is left out, because its attribute already says so.
+   */
+  public Map<String, String> errors() {
+    Map<String, String> errors = new TreeMap<>();
+    for (ProbeState state : probeStates) {
+      if (!(state.probe instanceof Probe.Primary) && state.lastError != null) {
+        errors.put(state.probe.name(), state.lastError);
+      }
+    }
+    return errors;
+  }
+
+  /**
    * Returns whether any node attribute is undefined only because the first run of its probe has not
    * finished yet.
    */
