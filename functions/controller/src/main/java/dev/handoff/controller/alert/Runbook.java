@@ -204,6 +204,10 @@ final class Runbook {
       2. Allow the program ('handoff manual beacon', under 'Allowed programs') in 'beacon_settings', or remove the program from the spec and apply the spec again.
       3. After you have changed 'beacon_settings', deploy the change ('handoff manual beacon', under 'Allowed programs') with 'handoff enroll'. If you write 'beacon.yaml' yourself, restart the beacon instead. Your services keep running during the restart:
           sudo systemctl restart handoff-beacon
+      # cannot-restart
+      1. Read the reason under 'Why' in the email, and repair the unit, the program or its configuration on NODE. Do not restart the service until the fault is fixed.
+      2. The node checks again within a minute. To confirm your fix:
+          handoff status
       # cannot-start
       1. Read the reason under 'Why' in the email, and repair the unit, the program or its configuration on NODE.
       2. The node checks again automatically. To confirm your fix there:
@@ -241,10 +245,6 @@ final class Runbook {
       1. The email says who applied the change, and when. Run 'handoff history' to see what changed.
       2. If the spec is right, repair the service. Otherwise correct the spec:
           handoff apply cluster.yaml
-      # cannot-restart
-      1. Read the reason under 'Why' in the email, and repair the unit, the program or its configuration on NODE. Do not restart the service until the fault is fixed.
-      2. The node checks again within a minute. To confirm your fix:
-          handoff status
       # resource-killed
       1. On NODE, read the service's log with 'journalctl -u UNIT'. It shows whether the service was hung or still working.
       2. If it was still working, raise its 'stop-timeout' in the spec. A failover from a hung service then takes longer. Apply the change:
