@@ -200,7 +200,8 @@ public final class DryRuns {
   /**
    * Returns the route calls that would fail because a node's interface no longer exists. A route's
    * dry run cannot show this, because it names only the owner. Pool members are skipped, because
-   * their interface disappears only when they are terminated.
+   * their interface disappears only when they are terminated. So is a node that is known to be
+   * gone, because it is no backup anyway.
    */
   private static List<DeniedCall> findRoutesToMissingInterfaces(
       ClusterRecord record, Map<String, NetworkInterface> interfaces) {
@@ -209,7 +210,8 @@ public final class DryRuns {
     List<DeniedCall> denied = new ArrayList<>();
     for (NodeSpec node : record.spec().nodes()) {
       String eni = node.networkInterface();
-      if (eni != null && !node.isPoolMember() && !interfaces.containsKey(eni)) {
+      boolean isExpected = !node.isPoolMember() && !record.node(node.name()).isKnownToBeGone();
+      if (eni != null && isExpected && !interfaces.containsKey(eni)) {
         for (Address route : routes) {
           String call =
               "ReplaceRoute of %s to %s (%s not found)"

@@ -9,6 +9,8 @@ import dev.handoff.controller.change.SpecSteps;
 import dev.handoff.controller.port.Samples;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.controller.record.DeniedCall;
+import dev.handoff.controller.record.NodeRecord;
+import dev.handoff.controller.record.NodeRecord.Presence;
 import dev.handoff.controller.record.Phase;
 import dev.handoff.controller.record.PoolMember;
 import dev.handoff.dispatch.SystemTime;
@@ -179,6 +181,16 @@ final class ScheduledDryRunsTest {
     world.ec2.deleteNetworkInterface(r -> r.networkInterfaceId(interfaceOf("n2")));
 
     assertTrue(towardsN2(schedule(record)).getFirst().detail().contains("not found"));
+  }
+
+  @Test
+  void theDeletedInterfaceOfANodeThatIsGoneDeniesNoFailover() {
+    ClusterRecord record = serving(world.route());
+    NodeRecord gone = record.node("n2").withPresence(Presence.UNREACHABLE);
+
+    world.ec2.deleteNetworkInterface(r -> r.networkInterfaceId(interfaceOf("n2")));
+
+    assertEquals(List.of(), towardsN2(schedule(record.withNode("n2", gone))));
   }
 
   @Test
