@@ -37,7 +37,7 @@ final class Runbook {
       2. If you had banned nodes, put nodes on standby or turned on maintenance mode, run those commands again.
       # source-check-on
       1. Turn the check off with the 'aws' command under 'Why' in the email. 'handoff doctor' prints the same command.
-      2. If the email says 'It is the owner', and you cannot turn the check off at once, run 'handoff move GROUP'.
+      2. If the email says 'It is the owner', and you cannot turn the check off at once, run 'handoff status'. If it shows a backup that can take over, run 'handoff move GROUP'.
       3. If Terraform manages the node, set 'source_dest_check = false' on its 'aws_instance' or 'aws_network_interface'. Otherwise Terraform will turn the check on again.
       4. If a switchover to NODE was refused in the meantime, clear that refusal:
           handoff cleanup GROUP
