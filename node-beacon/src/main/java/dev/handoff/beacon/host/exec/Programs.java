@@ -93,7 +93,7 @@ public final class Programs {
       throws IOException {
     Path program =
         find(command.getFirst(), directory)
-            .orElseThrow(() -> new IOException(missing(command.getFirst()).reason()));
+            .orElseThrow(() -> new IOException(whyNotFound(command.getFirst(), directory).reason()));
     Optional<Refusal> refusal = checkWriteAccess(program, directory);
     if (refusal.isPresent()) {
       throw new IOException(refusal.get().reason());
@@ -105,7 +105,7 @@ public final class Programs {
 
   /**
    * Returns why a program must not run, or empty if it may. A program is refused if it does not
-   * exist, or if this process runs as root and another user may be able to modify the program or
+   * exist or is not executable, or if this process runs as root and another user may be able to modify the program or
    * its interpreter.
    *
    * @param directory the program's working directory, or null for the root directory
@@ -113,12 +113,14 @@ public final class Programs {
   public static Optional<Refusal> findRefusal(String program, @Nullable String directory) {
     Optional<Path> found = find(program, directory);
     return found.isEmpty()
-        ? Optional.of(missing(program))
+        ? Optional.of(whyNotFound(program, directory))
         : checkWriteAccess(found.get(), directory);
   }
 
-  private static Refusal missing(String program) {
-    return new Refusal.MissingProgram("there is no program " + program);
+  private static Refusal whyNotFound(String program, @Nullable String directory) {
+    return expectedPath(program, directory).filter(Files::isRegularFile).orElse(null) instanceof Path file
+        ? new Refusal.Forbidden("%s is not executable (chmod +x %s)".formatted(file, file))
+        : new Refusal.MissingProgram("there is no program " + program);
   }
 
   private static Optional<Refusal> checkWriteAccess(Path program, @Nullable String directory) {

@@ -12,6 +12,9 @@ public sealed interface Refusal {
    */
   record MissingProgram(String reason) implements Refusal {}
 
-  /** The allow list forbids the program, or a user other than root may be able to modify it. */
+  /**
+   * The allow list forbids the program, it is not executable, or a user other than root may be able
+   * to modify it.
+   */
   record Forbidden(String reason) implements Refusal {}
 }

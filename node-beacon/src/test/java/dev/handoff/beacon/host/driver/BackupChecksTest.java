@@ -78,6 +78,15 @@ class BackupChecksTest {
     assertNull(obstacleToAStartBy("/data/start", Plans.ALLOW_ALL));
   }
 
+  @Test
+  void aProgramThatIsNotExecutableIsAnObstacle(@TempDir Path folder) throws Exception {
+    Path program = Files.createFile(folder.resolve("start"));
+
+    assertEquals(
+        "%s is not executable (chmod +x %s)".formatted(program, program),
+        obstacleToAStartBy(program.toString(), Plans.ALLOW_ALL));
+  }
+
   private static @Nullable String obstacleToAStartBy(String program, Allowed allowed)
       throws InterruptedException {
     var commands = new AllowedCommands(allowed);
