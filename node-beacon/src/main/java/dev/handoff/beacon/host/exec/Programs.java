@@ -93,7 +93,8 @@ public final class Programs {
       throws IOException {
     Path program =
         find(command.getFirst(), directory)
-            .orElseThrow(() -> new IOException(whyNotFound(command.getFirst(), directory).reason()));
+            .orElseThrow(
+                () -> new IOException(whyNotFound(command.getFirst(), directory).reason()));
     Optional<Refusal> refusal = checkWriteAccess(program, directory);
     if (refusal.isPresent()) {
       throw new IOException(refusal.get().reason());
@@ -105,8 +106,8 @@ public final class Programs {
 
   /**
    * Returns why a program must not run, or empty if it may. A program is refused if it does not
-   * exist or is not executable, or if this process runs as root and another user may be able to modify the program or
-   * its interpreter.
+   * exist or is not executable, or if this process runs as root and another user may be able to
+   * modify the program or its interpreter.
    *
    * @param directory the program's working directory, or null for the root directory
    */
@@ -118,7 +119,8 @@ public final class Programs {
   }
 
   private static Refusal whyNotFound(String program, @Nullable String directory) {
-    return expectedPath(program, directory).filter(Files::isRegularFile).orElse(null) instanceof Path file
+    return expectedPath(program, directory).filter(Files::isRegularFile).orElse(null)
+            instanceof Path file
         ? new Refusal.Forbidden("%s is not executable (chmod +x %s)".formatted(file, file))
         : new Refusal.MissingProgram("there is no program " + program);
   }
@@ -149,6 +151,11 @@ public final class Programs {
    */
   private static Optional<String> findNonRootWriteAccess(
       Path program, Path directory, int remainingDepth) throws IOException {
+    // Report a missing interpreter before the folders on its path. One of them may be a mount
+    // point, whose owner and mode no longer matter once the file system is mounted.
+    if (Files.notExists(program)) {
+      throw new NoSuchFileException(program.toString());
+    }
     Optional<String> found = WriteAccess.findUntrustedAccess(program, 0);
     if (found.isEmpty() && remainingDepth > 0) {
       for (Path interpreter : readShebangInterpreters(program, directory)) {

@@ -134,7 +134,8 @@ class ProgramsOfRootTest {
 
   @Test
   void anInterpreterOnADiskThatIsNotMountedIsNoObstacleForABackup() throws Exception {
-    List<String> command = List.of(script("serve", folder + "/data/venv/python").toString());
+    Path mountPoint = giveAway(Files.createDirectory(folder.resolve("data")));
+    List<String> command = List.of(script("serve", mountPoint + "/venv/python").toString());
     ServiceType kind = new ServiceType.Supervised(command, Map.of(), null);
 
     assertNull(findStartObstacle(new SupervisedDriver(state, anything, (_, _) -> {}), kind));
