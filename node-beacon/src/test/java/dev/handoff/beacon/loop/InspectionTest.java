@@ -241,6 +241,22 @@ class InspectionTest {
   }
 
   @Test
+  void theRepairOfAProcessIsNoticedWithinTenSeconds() {
+    LoopHarness world = LoopHarness.backup(Plans.of("1", Plans.process("app", List.of("app"))));
+    world.service("app").finding = new InspectionResult.IsStopped("root does not run", null, null);
+    world.run(ofSeconds(5));
+    for (int i = 0; i < 60 && world.report("app").obstacle() == null; i++) {
+      world.run(ofSeconds(1));
+    }
+    assertEquals("root does not run", world.report("app").obstacle());
+
+    world.service("app").finding = null;
+    world.run(ofSeconds(11));
+
+    assertNull(world.report("app").obstacle());
+  }
+
+  @Test
   void reportsTheWarningOfABackupCheckWithoutAnObstacle() {
     LoopHarness world = LoopHarness.backup(PLAN);
 

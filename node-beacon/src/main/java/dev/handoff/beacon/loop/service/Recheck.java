@@ -114,6 +114,9 @@ public final class Recheck {
     return switch (spec.kind()) {
       case ServiceType.Systemd _, ServiceType.InterfaceAddress _ ->
           nextIntervalBoundaryNanos(INTERVAL, nowNanos);
+      // Notice a repair soon, because the node cannot take over until then.
+      case ServiceType.Supervised _ when startObstacle() != null ->
+          nextIntervalBoundaryNanos(INTERVAL, nowNanos);
       case ServiceType.Ocf _, ServiceType.Command _, ServiceType.Supervised _ ->
           nextIntervalBoundaryNanos(SCRIPT_INTERVAL, nowNanos);
       // Do not recheck an external service, because the beacon never starts or stops it.
