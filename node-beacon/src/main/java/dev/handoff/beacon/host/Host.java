@@ -324,7 +324,8 @@ public final class Host {
   private TaskResult runMonitor(Action.RunMonitor action, Task task) throws InterruptedException {
     Monitor monitor = action.monitor();
     if (action.target() instanceof MonitorTarget.BackupCheck(Service service)) {
-      Optional<String> problem = BackupChecks.findKnownProblem(service, driverFor(service), task);
+      Optional<String> problem =
+          backupChecks.findRestartObstacle(service, driverFor(service), task);
       if (problem.isPresent()) {
         return TaskResult.Failed.of(problem.get());
       }

@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
@@ -19,7 +20,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
-/** Finds out whether a stopped service could be started, before a failover depends on it. */
+/** Finds out whether a service could be started, before a failover depends on it. */
 public final class BackupChecks {
 
   /**
@@ -44,6 +45,7 @@ public final class BackupChecks {
 
   private final Map<String, PassedCheck> passedChecks = new ConcurrentHashMap<>();
   private final Map<String, Future<TaskResult>> runningChecks = new ConcurrentHashMap<>();
+  private final Set<String> servicesInRestartCheck = ConcurrentHashMap.newKeySet();
   private final AllowedCommands commands;
 
   public BackupChecks(AllowedCommands commands) {
@@ -111,13 +113,30 @@ public final class BackupChecks {
   }
 
   /**
-   * Returns why a start of the service would fail, as far as the beacon can tell without the
-   * service's {@code backup-check}. A missing program is not reported, because it may be on a file
-   * system that only the group's owner mounts.
+   * Returns why a running service could not start again, as far as the beacon can tell without the
+   * service's {@code backup-check}. No new check starts while an earlier one is stuck, because a
+   * thread that waits for a hung file system cannot be killed.
    *
    * @throws InterruptedException if the thread is interrupted while it waits for a program
    */
-  public static Optional<String> findKnownProblem(Service service, ServiceDriver driver, Task task)
+  public Optional<String> findRestartObstacle(Service service, ServiceDriver driver, Task task)
+      throws InterruptedException {
+    if (!servicesInRestartCheck.add(service.name())) {
+      return Optional.of("the previous check of its programs has not ended");
+    }
+    try {
+      return findKnownProblem(service, driver, task);
+    } finally {
+      servicesInRestartCheck.remove(service.name());
+    }
+  }
+
+  /**
+   * Returns why a start of the service would fail, as far as the beacon can tell without the
+   * service's {@code backup-check}. A missing program is not reported, because it may be on a file
+   * system that only the group's owner mounts.
+   */
+  private static Optional<String> findKnownProblem(Service service, ServiceDriver driver, Task task)
       throws InterruptedException {
     return driver.findRefusal(service).orElse(null) instanceof Refusal.Forbidden(String reason)
         ? Optional.of(reason)

@@ -8,13 +8,18 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.handoff.beacon.Plans;
 import dev.handoff.beacon.config.Allowed;
 import dev.handoff.beacon.host.exec.AllowedCommands;
+import dev.handoff.beacon.host.exec.Task;
 import dev.handoff.beacon.host.state.StateDirectory;
 import dev.handoff.events.spec.Service;
 import dev.handoff.events.spec.ServiceType;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -104,6 +109,28 @@ class BackupChecksTest {
     assertEquals(
         "backup-check cannot be run: there is no program no-such-server",
         checks.findStartObstacle(service("no-such-server"), new ExternalDriver(), 0));
+  }
+
+  @Test
+  void aRunningServiceIsNotCheckedAgainWhileAnEarlierCheckIsStuck() throws Exception {
+    Service service = service();
+    List<Optional<String>> meanwhile = new ArrayList<>();
+    InvocationHandler stuck =
+        (_, _, _) -> {
+          meanwhile.add(checks.findRestartObstacle(service, new ExternalDriver(), new Task(2)));
+          return Optional.empty();
+        };
+    var driver =
+        (ServiceDriver)
+            Proxy.newProxyInstance(
+                getClass().getClassLoader(), new Class<?>[] {ServiceDriver.class}, stuck);
+
+    checks.findRestartObstacle(service, driver, new Task(1));
+
+    assertEquals(
+        Optional.of("the previous check of its programs has not ended"), meanwhile.getFirst());
+    assertEquals(
+        Optional.empty(), checks.findRestartObstacle(service, new ExternalDriver(), new Task(3)));
   }
 
   private @Nullable String obstacle(Path config, int second) throws InterruptedException {
