@@ -39,8 +39,8 @@ import org.jspecify.annotations.Nullable;
  *     but has failed fewer than {@value Probe.Primary#FAILURES_IN_A_TIE} times in a row
  * @param notPrimary for each group, the reason why its last {@code follows} check did not pass on
  *     this node, in at most {@value #MAX_REASON_LENGTH} characters
- * @param probeErrors for each probe whose last run could not measure anything, the reason, in at
- *     most {@value #MAX_REASON_LENGTH} characters. The probe's last value may still be published
+ * @param probeErrors for each probe that has never worked or has stopped working, the reason. The
+ *     probe's last value may still be published
  * @param floatingNameServer the cluster's floating IP that the machine uses as its name server, or
  *     null if it uses none
  * @param kills the most recent SIGKILL of each service that the beacon has killed recently, at most
@@ -65,9 +65,8 @@ public record BeaconReport(
     implements BeaconReportBuilder.With {
 
   /**
-   * The maximum length of a reason in {@link #notPrimary} or {@link #probeErrors}, in characters.
-   * The limit is low because a database replica sends its reason with every heartbeat, and the
-   * store charges by size.
+   * The maximum length of a reason in {@link #notPrimary}, in characters. The limit is low because
+   * a database replica sends its reason with every heartbeat, and the store charges by size.
    */
   public static final int MAX_REASON_LENGTH = 130;
 
@@ -90,18 +89,18 @@ public record BeaconReport(
             .limit(Beat.MAX_ELEMENTS)
             .map(name -> PlainText.line(name, Beat.MAX_LENGTH))
             .toList();
-    notPrimary = sanitiseReasons(notPrimary);
-    probeErrors = sanitiseReasons(probeErrors);
+    notPrimary = sanitiseReasons(notPrimary, MAX_REASON_LENGTH);
+    probeErrors = sanitiseReasons(probeErrors, Beat.MAX_LENGTH);
   }
 
-  private static Map<String, String> sanitiseReasons(Map<String, String> reasons) {
+  private static Map<String, String> sanitiseReasons(Map<String, String> reasons, int maxLength) {
     Map<String, String> sanitised = new TreeMap<>();
     reasons.entrySet().stream()
         .limit(Beat.MAX_ELEMENTS)
         .forEach(each ->
             sanitised.put(
                 PlainText.line(each.getKey(), Beat.MAX_LENGTH),
-                PlainText.line(each.getValue(), MAX_REASON_LENGTH)));
+                PlainText.line(each.getValue(), maxLength)));
     return SortedCopy.of(sanitised);
   }
 

@@ -182,12 +182,34 @@ class ProbesTest {
     LoopHarness world = world("1000");
 
     world.measurements.put("ping", UNKNOWN);
-    world.run(Duration.ofSeconds(2));
+    world.run(Duration.ofSeconds(62));
     assertEquals(Map.of("ping", "not permitted"), world.lastBeat().beacon().probeErrors());
 
     world.measurements.put("ping", new Measurement.Value("1000"));
     world.run(Duration.ofSeconds(2));
     assertEquals(Map.of(), world.lastBeat().beacon().probeErrors());
+  }
+
+  @Test
+  void reportsNothingAboutAFewMissedRuns() {
+    LoopHarness world = world("1000");
+
+    world.measurements.put("ping", UNKNOWN);
+    world.run(Duration.ofSeconds(50));
+
+    assertEquals(Map.of(), world.lastBeat().beacon().probeErrors());
+  }
+
+  @Test
+  void reportsAtOnceThatAChangedProbeCannotRun() {
+    LoopHarness world = world("1000");
+
+    world.measurements.put("ping", UNKNOWN);
+    world.plan = plan(Duration.ofSeconds(4)).withVersion("2");
+    world.feed(new Event.PlanArrived(world.plan));
+    world.run(Duration.ofMillis(100));
+
+    assertEquals(Map.of("ping", "not permitted"), world.lastBeat().beacon().probeErrors());
   }
 
   @Test

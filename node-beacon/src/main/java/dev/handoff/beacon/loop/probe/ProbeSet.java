@@ -29,6 +29,12 @@ public final class ProbeSet {
   static final int INTERVALS_UNTIL_STALE = 10;
   public static final Duration MIN_TIME_UNTIL_STALE = Duration.ofMinutes(10);
 
+  /**
+   * How long a probe that has worked must be unable to run before its error is reported. A few
+   * missed runs do no harm, because the last value stays.
+   */
+  private static final Duration TIME_UNTIL_REPORTED = Duration.ofMinutes(1);
+
   private List<ProbeState> probeStates = List.of();
 
   /**
@@ -123,13 +129,15 @@ public final class ProbeSet {
   }
 
   /**
-   * Returns why each probe's last run could not measure anything, by the probe's name. A {@code
-   * follows} check is left out, because its attribute already says so.
+   * Returns the error of each probe that has never worked or has stopped working, by the probe's
+   * name. A {@code follows} check is left out, because its attribute already says so.
    */
   public Map<String, String> errors() {
     Map<String, String> errors = new TreeMap<>();
     for (ProbeState state : probeStates) {
-      if (!(state.probe instanceof Probe.Primary) && state.lastError != null) {
+      if (!(state.probe instanceof Probe.Primary)
+          && state.lastError != null
+          && state.isErrorLasting) {
         errors.put(state.probe.name(), state.lastError);
       }
     }
@@ -197,6 +205,12 @@ public final class ProbeSet {
      * null if the last run produced a value.
      */
     @Nullable String lastError;
+
+    /** When the current series of runs that could not measure anything began. */
+    long errorSinceNanos;
+
+    /** Whether {@link #lastError} is more than a few missed runs of a probe that has worked. */
+    boolean isErrorLasting;
 
     ProbeState(Probe probe, @Nullable ProbeState previous, long firstRunNanos) {
       this.probe = probe;
@@ -276,6 +290,9 @@ public final class ProbeSet {
               false);
         }
         case Measurement.Unknown unknown -> {
+          errorSinceNanos = lastError == null ? nowNanos : errorSinceNanos;
+          isErrorLasting =
+              !hasMeasured || nowNanos - errorSinceNanos >= TIME_UNTIL_REPORTED.toNanos();
           if (!unknown.detail().equals(lastError)) {
             lastError = unknown.detail();
             out.warn("%s could not run: %s".formatted(probe.title(), lastError));
