@@ -149,13 +149,13 @@ class NatTakeoverTest extends NatCase {
 
   /** Returns a prefix for a command, which makes each of its calls of a program run code first. */
   private static String wrap(String program, String code) {
-    return """
-    folder=$(mktemp -d -p /opt)
-    printf '%%s\\n' '#!/bin/sh' '%2$s' 'exec /usr/sbin/%1$s "$@"' >$folder/%1$s
-    chmod +x $folder/%1$s
-    PATH=$folder:$PATH\s\
-    """
-        .formatted(program, code);
+    String install =
+        """
+        folder=$(mktemp -d -p /opt)
+        printf '%%s\\n' '#!/bin/sh' '%2$s' 'exec /usr/sbin/%1$s "$@"' >$folder/%1$s
+        chmod +x $folder/%1$s
+        """;
+    return install.formatted(program, code) + "PATH=$folder:$PATH ";
   }
 
   /** The backup's flow is one whose first packet arrives between the move and the start. */
