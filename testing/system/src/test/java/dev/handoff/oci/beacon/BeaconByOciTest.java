@@ -137,7 +137,7 @@ class BeaconByOciTest {
         test.oci
             .faults()
             .calls(call -> call.isExactly("POST", "20180418", "streams", "*", "cursors"));
-    assertTrue(cursors.getLast().text().contains("AFTER_OFFSET"), cursors::toString);
+    assertTrue(cursors.getLast().text().contains("AT_TIME"), cursors::toString);
   }
 
   @Test
