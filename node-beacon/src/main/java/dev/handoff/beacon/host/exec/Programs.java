@@ -119,8 +119,8 @@ public final class Programs {
   }
 
   private static Refusal whyNotFound(String program, @Nullable String directory) {
-    return expectedPath(program, directory).filter(Files::isRegularFile).orElse(null)
-            instanceof Path file
+    Path file = expectedPath(program, directory).orElse(null);
+    return file != null && Files.isRegularFile(file)
         ? new Refusal.Forbidden("%s is not executable (chmod +x %s)".formatted(file, file))
         : new Refusal.MissingProgram("there is no program " + program);
   }
