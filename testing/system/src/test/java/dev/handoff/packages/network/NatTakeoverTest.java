@@ -154,8 +154,9 @@ class NatTakeoverTest extends NatCase {
         folder=$(mktemp -d -p /opt)
         printf '%%s\\n' '#!/bin/sh' '%2$s' 'exec /usr/sbin/%1$s "$@"' >$folder/%1$s
         chmod +x $folder/%1$s
-        """;
-    return install.formatted(program, code) + "PATH=$folder:$PATH ";
+        """
+            .formatted(program, code);
+    return install + "PATH=$folder:$PATH ";
   }
 
   /** The backup's flow is one whose first packet arrives between the move and the start. */
