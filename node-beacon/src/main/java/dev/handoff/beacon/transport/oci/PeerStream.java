@@ -30,9 +30,9 @@ import org.jspecify.annotations.Nullable;
  * cursor advances only after several messages, so that most reads repeat the same request and can
  * reuse its signature ({@link CachedSignatureGet}).
  *
- * <p>If the cursor has expired or has fallen far behind, the reader forgets what it has read, and
- * searches again. It never resumes at a saved offset: the stream is not read while the peer link is
- * healthy, and meanwhile the message at that offset may have expired.
+ * <p>If the cursor has expired or its messages are too large to read, the reader forgets what it
+ * has read, and searches again. It never resumes at a saved offset: the stream is not read while
+ * the peer link is healthy, and meanwhile the message at that offset may have expired.
  *
  * <p>A read usually makes only one call, because all readers of a partition share a limit of five
  * calls per second.
