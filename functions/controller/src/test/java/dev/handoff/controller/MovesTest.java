@@ -254,6 +254,20 @@ class MovesTest {
   }
 
   @Test
+  void aBanLastsForItsWholeLifetimeEvenIfAnEarlierOneEndsJustBefore() {
+    TestCluster cluster = vip();
+    OperatorCommand ban = TestRecords.ban("web", "node-b", Lifetime.of(Duration.ofMinutes(2)));
+    cluster.operate(ban);
+    cluster.advance(3);
+
+    done(cluster, ban);
+
+    assertEquals(
+        cluster.clock.now().plus(Duration.ofMinutes(2)),
+        cluster.record().constraints().getFirst().until());
+  }
+
+  @Test
   void laterRepeatExtendsTheMove() {
     TestCluster cluster = vip();
     cluster.operate(OperatorCommand.Move.ordinary("web", "node-b", null));

@@ -242,7 +242,10 @@ final class MoveAndBan {
     }
     RuntimeConstraint requested =
         new RuntimeConstraint(name, node, Kind.BAN, expiryTime(ban.lifetime()), requester(), null);
-    Optional<RuntimeConstraint> duplicate = findDuplicateConstraint(requested, ban.lifetime());
+    // An operator who gives a lifetime relies on all of it, so even a slightly later end counts.
+    Optional<RuntimeConstraint> duplicate =
+        findDuplicateConstraint(requested, ban.lifetime())
+            .filter(existing -> ban.lifetime() == null || !endsEarlier(existing, requested));
     if (duplicate.isPresent()) {
       return new Unchanged(
           name + " is banned from " + node + " already, " + describeExpiry(duplicate.get()));
@@ -331,6 +334,10 @@ final class MoveAndBan {
    */
   private static boolean coversRequestedKind(Kind existing, Kind requested) {
     return existing == requested || (existing == Kind.MOVE && requested == Kind.PREFER);
+  }
+
+  private static boolean endsEarlier(RuntimeConstraint one, RuntimeConstraint other) {
+    return one.until() != null && other.until() != null && one.until().isBefore(other.until());
   }
 
   private static boolean hasEquivalentExpiry(
