@@ -1,24 +1,15 @@
 package dev.handoff.commands;
 
-import dev.handoff.commands.apply.Confirmation;
+import dev.handoff.commands.change.VerbRun;
 import dev.handoff.commands.connection.TargetOptions;
 import dev.handoff.commands.connection.TargetOptions.NoControllerException;
-import dev.handoff.dispatch.SystemTime;
-import dev.handoff.events.OperatorCommand;
 import dev.handoff.ui.ExitCode;
 import dev.handoff.ui.InvalidInputException;
-import dev.handoff.ui.client.ClusterClient;
-import dev.handoff.ui.client.ClusterClientException;
 import dev.handoff.ui.help.CommandIndex;
 import dev.handoff.ui.help.HelpPage;
 import dev.handoff.ui.help.HelpText;
-import dev.handoff.ui.operator.MoveOutcome;
-import dev.handoff.ui.operator.MoveProgress;
-import dev.handoff.ui.operator.NodeReadiness;
 import dev.handoff.ui.operator.OperatorVerb;
 import dev.handoff.ui.run.Commands;
-import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -114,7 +105,8 @@ public final class Handoff implements CommandIndex {
 
   private static CommandLine buildCommandTree(
       Subcommands subcommands, List<Subcommands.Entry> entries) {
-    CommandLine line = new CommandLine(new Handoff(subcommands));
+    Handoff root = new Handoff(subcommands);
+    CommandLine line = new CommandLine(root);
     Commands.addHelp(line);
     line.getCommandSpec()
         .addOption(
@@ -123,53 +115,25 @@ public final class Handoff implements CommandIndex {
                 .description(VERSION.text())
                 .build());
     entries.forEach(entry -> line.addSubcommand(entry.factory().get()));
-    return Commands.configure(line, Handoff::executeSubcommand);
+    return Commands.configure(line, root::executeSubcommand);
   }
 
   /** Sends operator commands to the controller. Runs all other commands locally. */
-  private static int executeSubcommand(ParseResult parsed) {
-
+  private int executeSubcommand(ParseResult parsed) {
     CommandSpec subcommand = parsed.subcommand().commandSpec();
     return subcommand.userObject() instanceof OperatorVerb verb
         ? sendToController(subcommand, verb)
         : new RunLast().execute(parsed);
   }
 
-  private static int sendToController(CommandSpec subcommand, OperatorVerb verb) {
+  private int sendToController(CommandSpec subcommand, OperatorVerb verb) {
     CommandSpec mixin = subcommand.mixins().get(Subcommands.CONNECTION);
     if (mixin == null || !(mixin.userObject() instanceof TargetOptions connection)) {
       throw new IllegalStateException(subcommand.name() + " was added without a connection");
     }
     try {
-      OperatorCommand command = verb.command(Path.of(""));
-      try (ClusterClient controller = connection.openToChange()) {
-        if (command.lacksConsent()) {
-          command =
-              Confirmation.obtainConsent(controller, command, subcommand.commandLine().getOut());
-        }
-        var progress =
-            new MoveProgress(controller, command, subcommand.commandLine().getErr()::println);
-        subcommand.commandLine().getOut().println(progress.sendCommand());
-        subcommand.commandLine().getOut().flush();
-        progress
-            .await(new SystemTime(), MoveOutcome.NO_LIMIT)
-            .forEach(subcommand.commandLine().getOut()::println);
-        subcommand.commandLine().getOut().flush();
-        Duration timeout = verb.readinessTimeout().orElse(null);
-        if (timeout != null && command instanceof OperatorCommand.Online(String node)) {
-          new NodeReadiness(controller, node, new SystemTime()).await(timeout);
-          subcommand
-              .commandLine()
-              .getOut()
-              .println(node + " is ready for each group that it may have");
-          subcommand.commandLine().getOut().flush();
-        }
-      }
-      return ExitCode.DONE;
-    } catch (InvalidInputException
-        | NoControllerException
-        | ClusterClientException
-        | RuntimeException e) {
+      return new VerbRun(verb, connection, subcommand.commandLine(), subcommands.time()).run();
+    } catch (InvalidInputException | NoControllerException | RuntimeException e) {
       return Commands.printError(e, subcommand.commandLine());
     }
   }

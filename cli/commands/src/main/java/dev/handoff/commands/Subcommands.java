@@ -3,8 +3,10 @@ package dev.handoff.commands;
 import dev.handoff.commands.apply.ApplyCommand;
 import dev.handoff.commands.apply.SpecCommand;
 import dev.handoff.commands.completion.CompletionCommand;
+import dev.handoff.commands.connection.Installations;
 import dev.handoff.commands.connection.TargetOptions;
 import dev.handoff.commands.connection.UserAccounts;
+import dev.handoff.commands.connection.UserInstallations;
 import dev.handoff.commands.doctor.DoctorCommand;
 import dev.handoff.commands.drill.DrillCommand;
 import dev.handoff.commands.enroll.EnrollCommand;
@@ -65,6 +67,7 @@ public final class Subcommands {
 
   private final Map<String, String> environment;
   private final Time time;
+  private final Installations installations;
   private final Supplier<Object> labFactory;
   private final List<Entry> extraCommands;
 
@@ -82,10 +85,25 @@ public final class Subcommands {
       Time time,
       Supplier<Object> labFactory,
       List<Entry> extraCommands) {
+    this(environment, time, new UserInstallations(environment, time), labFactory, extraCommands);
+  }
+
+  /** Creates subcommands that reach installations in the given way, for example in a simulation. */
+  Subcommands(
+      Map<String, String> environment,
+      Time time,
+      Installations installations,
+      Supplier<Object> labFactory,
+      List<Entry> extraCommands) {
     this.time = time;
+    this.installations = installations;
     this.environment = environment;
     this.labFactory = labFactory;
     this.extraCommands = extraCommands;
+  }
+
+  Time time() {
+    return time;
   }
 
   List<Group> groups() {
@@ -149,7 +167,7 @@ public final class Subcommands {
             .filter(type -> type != OperatorVerbs.Apply.class)
             .filter(type -> type != OperatorVerbs.Destroy.class)
             .map(this::createOperatorEntry);
-    Entry drill = new Entry(DrillCommand.class, () -> new DrillCommand(newTargetOptions()));
+    Entry drill = new Entry(DrillCommand.class, () -> new DrillCommand(newTargetOptions(), time));
     return Stream.concat(verbs, Stream.of(drill)).toList();
   }
 
@@ -157,7 +175,7 @@ public final class Subcommands {
     return List.of(
         new Entry(SpecCommand.class, () -> new SpecCommand(newTargetOptions())),
         new Entry(ValidateCommand.class, () -> new ValidateCommand()),
-        new Entry(ApplyCommand.class, () -> new ApplyCommand(newTargetOptions())),
+        new Entry(ApplyCommand.class, () -> new ApplyCommand(newTargetOptions(), time)),
         createOperatorEntry(OperatorVerbs.Destroy.class));
   }
 
@@ -175,7 +193,7 @@ public final class Subcommands {
   }
 
   private TargetOptions newTargetOptions() {
-    return new TargetOptions(environment, time);
+    return new TargetOptions(environment, installations);
   }
 
   private TerminalOptions newTerminalOptions() {

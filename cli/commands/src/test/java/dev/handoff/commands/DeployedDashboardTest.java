@@ -9,8 +9,8 @@ import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import dev.handoff.aws.local.DynamoDbLocalServer;
 import dev.handoff.commands.installation.AwsAccess;
+import dev.handoff.commands.installation.AwsDeployment;
 import dev.handoff.commands.installation.AwsInstallation;
-import dev.handoff.commands.installation.Deployment;
 import dev.handoff.commands.installation.FakeNode;
 import dev.handoff.commands.installation.InstallationClient;
 import dev.handoff.controller.port.Samples;
@@ -93,7 +93,7 @@ final class DeployedDashboardTest {
     ClusterClient client =
         new InstallationClient(
             new AwsInstallation(
-                Deployment.parse(world.deployment()),
+                AwsDeployment.parse(world.deployment()),
                 AwsAccess.of(world.environment),
                 new SystemTime()),
             null);
@@ -116,7 +116,7 @@ final class DeployedDashboardTest {
     try (InstallationClient contact =
         new InstallationClient(
             new AwsInstallation(
-                Deployment.parse(world.deployment()),
+                AwsDeployment.parse(world.deployment()),
                 AwsAccess.of(world.environment),
                 new SystemTime()),
             null)) {

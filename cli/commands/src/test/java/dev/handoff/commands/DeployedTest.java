@@ -2,6 +2,7 @@ package dev.handoff.commands;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.gson.JsonObject;
@@ -13,6 +14,10 @@ import dev.handoff.events.json.Json;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.ui.ExitCode;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.net.SocketTimeoutException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -245,6 +250,32 @@ final class DeployedTest {
   }
 
   @Test
+  void refusesToChangeAnInstallationOfAnotherAccountThanStsNames() throws IOException {
+    Files.writeString(world.file, world.deployment().replace("123456789012", "210987654321"));
+
+    assertEquals(ExitCode.BAD_INPUT, world.handoff("maintenance", "on", "--cluster", "web"));
+
+    assertTrue(world.err().contains("credentials are for account 123456789012"), world.err());
+    assertEquals(List.of(), world.front.invoked());
+  }
+
+  @Test
+  void doesNotWaitLongForStsThatNeverAnswers() throws IOException {
+    world.front.function(call -> call.returns(reply(new Reply.Done("done"))));
+    try (ServerSocket silent = new ServerSocket(0, 5, InetAddress.getLoopbackAddress())) {
+      world.environment.put("AWS_ENDPOINT_URL_STS", "http://127.0.0.1:" + silent.getLocalPort());
+
+      assertEquals(ExitCode.DONE, world.handoff("maintenance", "on", "--cluster", "web"));
+
+      // The call to STS is still open, so the command did not wait for the SDK's own timeout.
+      try (Socket call = silent.accept()) {
+        call.setSoTimeout(100);
+        assertThrows(SocketTimeoutException.class, () -> call.getInputStream().readAllBytes());
+      }
+    }
+  }
+
+  @Test
   void theFirstSpecNeedsNoClusterNamed() throws Exception {
     Path spec = home.resolve("cluster.yaml");
     Files.writeString(
@@ -358,13 +389,14 @@ final class DeployedTest {
   }
 
   @Test
-  void lostResponseSaysRetryIsSafe() {
+  void lostResponseNamesTheCommandToRepeat() {
     world.front.function(AwsFront.Lambda::cut);
 
     assertEquals(ExitCode.UNREACHABLE, world.handoff("standby", "n1", "--cluster", "web"));
 
     assertTrue(world.err().contains("not known whether the command took effect"), world.err());
-    assertTrue(world.err().contains("repeating the command does no harm"), world.err());
+    assertTrue(
+        world.err().contains("run: handoff standby n1 --cluster web --deployment"), world.err());
   }
 
   @Test

@@ -86,7 +86,7 @@ final class JsonOutputTest {
           history | spec-applied | number:number cluster:string changes:array by:string created:boolean
           status | status | level:string problems:array cluster:string alerts:array \
           maintenance:boolean nodes:array groups:array addresses:array constraints:array \
-          runtimeConstraints:array incidents:array warnings:array
+          runtimeConstraints:array incidents:array warnings:array location:string
           """)
   void aLineHasItsPromisedFields(String command, String event, String fields) {
     Set<String> printed = new TreeSet<>();

@@ -9,7 +9,10 @@ import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** An operator's command to the controller. Every command is safe to repeat. */
+/**
+ * An operator's command to the controller. A command is safe to repeat, except for a move or a ban
+ * without a node, which would then act on the group's new owner.
+ */
 public sealed interface OperatorCommand {
 
   /**
@@ -25,12 +28,16 @@ public sealed interface OperatorCommand {
    *     no source
    * @param agreed the groups whose duplicate services Handoff may stop. This consent is needed if a
    *     new group's exclusive service already runs on several nodes
-   * @param replaces the expected digest of the current spec's YAML source, or null to replace any
-   *     spec. The command is refused if the digest does not match
+   * @param replaces the fingerprint of the spec that the operator expects to replace, {@link
+   *     #NO_SPEC} for a new cluster, or null to replace any spec. The command is refused if the
+   *     cluster's fingerprint is another
    */
   record Apply(
       ClusterSpec spec, @Nullable String text, List<String> agreed, @Nullable String replaces)
       implements OperatorCommand {
+
+    /** The fingerprint of a cluster that does not exist. */
+    public static final String NO_SPEC = "none";
 
     public Apply {
       agreed = List.copyOf(agreed);
@@ -55,6 +62,13 @@ public sealed interface OperatorCommand {
      */
     public Apply withSpec(ClusterSpec completed) {
       return new Apply(completed, text, agreed, replaces);
+    }
+
+    /**
+     * Returns a copy that replaces only the spec with this fingerprint, or any spec if it is null.
+     */
+    public Apply withReplaces(@Nullable String fingerprint) {
+      return new Apply(spec, text, agreed, fingerprint);
     }
 
     /**

@@ -95,11 +95,12 @@ final class DrillInLabTest {
   }
 
   @Test
-  void restoresEarlierManualMove() {
+  void refusesToReplaceAManualMove() {
     terminal.done("move web node-a --lifetime forever");
 
-    terminal.done("drill web --back");
+    assertEquals(ExitCode.FAILED, terminal.run("drill", "web", "--back"));
 
+    terminal.assertError("handoff clear web node-a");
     terminal.awaitOutput(
         "status", "prefers node-a since a move, no end; undo: handoff clear web node-a");
   }

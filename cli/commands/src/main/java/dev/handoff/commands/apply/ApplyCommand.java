@@ -1,10 +1,12 @@
 package dev.handoff.commands.apply;
 
+import dev.handoff.commands.change.CommandText;
+import dev.handoff.commands.change.TrackedChange;
 import dev.handoff.commands.connection.TargetOptions;
 import dev.handoff.commands.connection.TargetOptions.NoControllerException;
 import dev.handoff.commands.installation.InstallationClient;
 import dev.handoff.controller.operation.ApplyPreview;
-import dev.handoff.dispatch.SystemTime;
+import dev.handoff.controller.port.Time;
 import dev.handoff.dispatch.preflight.NetworkFinding;
 import dev.handoff.events.OperatorCommand;
 import dev.handoff.events.json.JsonBuilder;
@@ -82,8 +84,12 @@ public final class ApplyCommand extends BaseCommand {
       description = "Print one line of JSON per step, and never prompt for confirmation.")
   private boolean json;
 
-  public ApplyCommand(TargetOptions connection) {
+  private final Time time;
+
+  /** Creates the command, which waits by the given clock. */
+  public ApplyCommand(TargetOptions connection, Time time) {
     this.connection = connection;
+    this.time = time;
   }
 
   @Override
@@ -93,7 +99,7 @@ public final class ApplyCommand extends BaseCommand {
     OperatorCommand.Apply apply = verb.command(Path.of(""));
     ClusterSpec spec = apply.spec();
     verb.warnings().forEach(err()::println);
-    try (ClusterClient cluster = connection.openToApply(spec)) {
+    try (ClusterClient cluster = connection.openToApply(spec, verb.isDryRun())) {
       if (cluster instanceof InstallationClient installed && verb.placeholders().isEmpty()) {
         runPreflightChecks(installed, spec);
       }
@@ -108,24 +114,30 @@ public final class ApplyCommand extends BaseCommand {
         throw new InvalidInputException(
             String.join("\n", verb.placeholders()) + "\nnothing was changed");
       }
-      if (!verb.isConfirmed()) {
-        confirmIfDisruptive(cluster, spec);
-      }
-      Consumer<String> warnings = warning -> err().println("warning: " + warning);
-      NewServices newServices = NewServices.find(cluster, spec);
-      new CheckedApply(cluster, new SystemTime(), reply -> printReply(spec, reply), warnings)
-          .run(apply);
-      newServices.verifyOnNodes(new SystemTime(), warnings);
-      if (!verb.isConfirmed()) {
-        new FirstStarts(
-                cluster,
-                new SystemTime(),
-                json ? null : Confirmation.terminalReader(),
-                json ? err() : out())
-            .confirmStoppingCopies(apply)
-            .ifPresent(reply -> printReply(spec, reply));
-      }
-      return waitForRollout ? awaitRollout(cluster, spec) : ExitCode.DONE;
+      var advice =
+          new ApplyAdvice(
+              new CommandText(command.commandLine()), spec, connection.cluster() != null);
+      return new TrackedChange(cluster, time, command.commandLine(), advice)
+          .run(tracked -> {
+            applyAndCheck(tracked, verb.isConfirmed() ? apply : confirm(tracked, apply));
+            // The wait for the rollout retries failed reads by itself, until its own timeout.
+            return waitForRollout ? awaitRollout(cluster, spec) : ExitCode.DONE;
+          });
+    }
+  }
+
+  private void applyAndCheck(ClusterClient cluster, OperatorCommand.Apply apply)
+      throws ClusterClientException {
+    ClusterSpec spec = apply.spec();
+    Consumer<String> warnings = warning -> err().println("warning: " + warning);
+    NewServices newServices = NewServices.find(cluster, spec);
+    new CheckedApply(cluster, time, reply -> printReply(spec, reply), warnings).run(apply);
+    newServices.verifyOnNodes(time, warnings);
+    if (!verb.isConfirmed()) {
+      new FirstStarts(
+              cluster, time, json ? null : Confirmation.terminalReader(), json ? err() : out())
+          .confirmStoppingCopies(apply)
+          .ifPresent(reply -> printReply(spec, reply));
     }
   }
 
@@ -175,26 +187,47 @@ public final class ApplyCommand extends BaseCommand {
     return preview;
   }
 
-  private void confirmIfDisruptive(ClusterClient cluster, ClusterSpec spec)
+  /**
+   * Asks for consent if the spec interrupts a group. Returns a command that replaces only the spec
+   * with which the preview compared it, so that a change that a colleague applies meanwhile is not
+   * undone.
+   */
+  private OperatorCommand.Apply confirm(ClusterClient cluster, OperatorCommand.Apply apply)
       throws ClusterClientException, InvalidInputException {
+    String fingerprint;
     ApplyPreview preview;
     try {
-      preview = previewOrThrow(cluster, spec);
+      // In this order, a change between the two reads leads to a refusal instead of going unseen.
+      fingerprint = readSpecFingerprint(cluster);
+      preview = previewOrThrow(cluster, apply.spec());
     } catch (ClusterClientException e) {
       if (e.kind() != ClusterClientException.Kind.UNREACHABLE) {
         throw e;
       }
       throw new ClusterClientException(
-          ("nothing was changed: it is not known whether this spec interrupts a group, because"
-                  + " the cluster cannot be read (%s); --yes applies it without that check")
+          ("it is not known whether this spec interrupts a group, because the cluster cannot be"
+                  + " read (%s); --yes applies it without that check")
               .formatted(e.getMessage()),
           e.kind());
     }
     Confirmation.requireConsent(
         preview,
-        () -> formatPreview(cluster, spec, preview),
+        cluster.describeTarget(),
+        () -> formatPreview(cluster, apply.spec(), preview),
         json ? null : Confirmation.terminalReader(),
         out());
+    return apply.withReplaces(fingerprint);
+  }
+
+  private static String readSpecFingerprint(ClusterClient cluster) throws ClusterClientException {
+    try {
+      return cluster.record().specFingerprint();
+    } catch (ClusterClientException e) {
+      if (e.isRefused()) {
+        return OperatorCommand.Apply.NO_SPEC;
+      }
+      throw e;
+    }
   }
 
   private String formatPreview(ClusterClient cluster, ClusterSpec spec, ApplyPreview preview) {
@@ -221,7 +254,7 @@ public final class ApplyCommand extends BaseCommand {
 
   private int awaitRollout(ClusterClient cluster, ClusterSpec spec) throws ClusterClientException {
     List<String> pending =
-        new Rollout(cluster, new SystemTime(), err())
+        new Rollout(cluster, time, err())
             .await(spec, Objects.requireNonNullElse(timeout, DEFAULT_TIMEOUT));
     if (json) {
       out()
@@ -233,6 +266,8 @@ public final class ApplyCommand extends BaseCommand {
       out().println("the spec is in effect");
     } else {
       err().println("the spec is stored, but not in effect:\n  " + String.join("\n  ", pending));
+      err()
+          .println("it stays stored, and takes effect when that is resolved; see 'handoff status'");
     }
     return pending.isEmpty() ? ExitCode.DONE : ExitCode.FAILED;
   }

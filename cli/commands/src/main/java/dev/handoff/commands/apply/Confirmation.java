@@ -29,7 +29,12 @@ public final class Confirmation {
       ClusterClient cluster, OperatorCommand command, PrintWriter out)
       throws InvalidInputException, ClusterClientException {
     ApplyPreview preview = cluster.preview(command);
-    requireConsent(preview, () -> String.join("\n", preview.effects()), terminalReader(), out);
+    requireConsent(
+        preview,
+        cluster.describeTarget(),
+        () -> String.join("\n", preview.effects()),
+        terminalReader(),
+        out);
     return preview.interrupts() ? command.withConsent() : command;
   }
 
@@ -44,6 +49,7 @@ public final class Confirmation {
    * Asks the operator for consent if the previewed change interrupts a group, or takes an address
    * from outside the cluster. Otherwise does nothing.
    *
+   * @param target the cluster and its installation, which the question names
    * @param previewText supplies the text of the preview for the operator
    * @param lineReader reads a line from the terminal, and returns null at the end of the input. The
    *     supplier itself is null if there is no terminal
@@ -51,6 +57,7 @@ public final class Confirmation {
    */
   static void requireConsent(
       ApplyPreview preview,
+      String target,
       Supplier<String> previewText,
       @Nullable Supplier<@Nullable String> lineReader,
       PrintWriter out)
@@ -61,10 +68,10 @@ public final class Confirmation {
     out.println(previewText.get());
     if (lineReader == null) {
       throw new InvalidInputException(
-          "nothing was changed: clients would notice this, and there is no terminal to ask on;"
-              + " add --yes to do it");
+          "nothing was changed: clients of %s would notice this, and there is no terminal to ask on; add --yes to do it"
+              .formatted(target));
     }
-    if (!askYesOrNo("Clients will notice this. Go on?", lineReader, out)) {
+    if (!askYesOrNo("Clients of " + target + " will notice this. Go on?", lineReader, out)) {
       throw new InvalidInputException("nothing was changed");
     }
   }

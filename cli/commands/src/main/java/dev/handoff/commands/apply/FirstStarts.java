@@ -4,6 +4,7 @@ import dev.handoff.controller.port.Time;
 import dev.handoff.controller.record.Assignment;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.controller.record.Copies;
+import dev.handoff.controller.record.Digest;
 import dev.handoff.events.OperatorCommand;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.ui.client.ClusterClient;
@@ -68,7 +69,8 @@ record FirstStarts(
     ClusterSpec specAtPrompt = cluster.record().spec();
     waiting.forEach((group, copies) -> out.println(group + " waits: " + copies.describe() + "."));
     out.println(NEXT_STEPS);
-    if (lineReader == null || !Confirmation.askYesOrNo("Stop as shown above?", lineReader, out)) {
+    String question = "Stop as shown above, in " + cluster.describeTarget() + "?";
+    if (lineReader == null || !Confirmation.askYesOrNo(question, lineReader, out)) {
       throw new ClusterClientException(
           "the spec is stored, but nothing of %s is started, stopped or moved yet"
               .formatted(String.join(", ", waiting.keySet())),
@@ -82,7 +84,9 @@ record FirstStarts(
           "nothing was agreed, because the cluster has changed since the question; see 'handoff status', and apply again",
           Kind.REFUSED);
     }
-    return Optional.of(cluster.operate(applied.withAgreed(List.copyOf(waiting.keySet()))));
+    String ownSpec = applied.text() == null ? null : Digest.of(applied.text());
+    return Optional.of(
+        cluster.operate(applied.withAgreed(List.copyOf(waiting.keySet())).withReplaces(ownSpec)));
   }
 
   /**

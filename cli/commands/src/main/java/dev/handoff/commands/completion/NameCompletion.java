@@ -1,6 +1,7 @@
 package dev.handoff.commands.completion;
 
 import dev.handoff.commands.connection.TargetOptions;
+import dev.handoff.commands.connection.UserInstallations;
 import dev.handoff.dispatch.SystemTime;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.NodeSpec;
@@ -70,11 +71,13 @@ final class NameCompletion {
     if (!COMPLETABLE_LABELS.contains(label)) {
       return List.of();
     }
-    TargetOptions connection = new TargetOptions(environment, new SystemTime());
-    new CommandLine(connection)
+    TargetOptions connection =
+        new TargetOptions(environment, new UserInstallations(environment, new SystemTime()));
+    new CommandLine(
+            CommandSpec.create().addMixin("connection", CommandSpec.forAnnotatedObject(connection)))
         .setUnmatchedArgumentsAllowed(true)
         .parseArgs(words.toArray(String[]::new));
-    try (ClusterClient client = connection.open()) {
+    try (ClusterClient client = connection.openToComplete()) {
       ClusterSpec spec = client.record().spec();
       return label.equals("NODE")
           ? spec.nodes().stream().map(NodeSpec::name).toList()

@@ -1,17 +1,9 @@
 package dev.handoff.commands.connection;
 
-import dev.handoff.commands.installation.AwsAccess;
-import dev.handoff.commands.installation.AwsInstallation;
 import dev.handoff.commands.installation.Deployment;
-import dev.handoff.commands.installation.Deployments;
+import dev.handoff.commands.installation.DeploymentSource;
 import dev.handoff.commands.installation.Installation;
 import dev.handoff.commands.installation.InstallationClient;
-import dev.handoff.commands.installation.NoCredentialsException;
-import dev.handoff.commands.installation.NoDeploymentException;
-import dev.handoff.commands.installation.OciAccess;
-import dev.handoff.commands.installation.OciDeployment;
-import dev.handoff.commands.installation.OciInstallation;
-import dev.handoff.controller.port.Time;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.lab.client.LabClient;
 import dev.handoff.lab.client.LabFile;
@@ -20,23 +12,29 @@ import dev.handoff.ui.ExitCode;
 import dev.handoff.ui.InvalidInputException;
 import dev.handoff.ui.client.ClusterClient;
 import dev.handoff.ui.help.OptionSection;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.IExitCodeGenerator;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
-import software.amazon.awssdk.regions.Region;
+import picocli.CommandLine.Spec;
 
-/** Options that select a controller: an installation or a running lab. */
+/**
+ * Options that select a controller, which is an installation or a running lab, and a cluster.
+ *
+ * <p>A command has one target. The deployment file names its installation and cluster, and an
+ * option overrides only what it names. If the environment, the directory or the credentials point
+ * elsewhere, that is a {@link Disagreement}.
+ */
 public final class TargetOptions implements OptionSection {
 
   private static final String TOKEN_VARIABLE = "HANDOFF_TOKEN";
-  private static final String STACK_VARIABLE = "HANDOFF_STACK";
-  private static final String DEPLOYMENT_VARIABLE = "HANDOFF_DEPLOYMENT";
+  private static final String LOCAL_FILE_OPTION = "--deployment deployment.json";
   private static final String NO_DEPLOYMENT_MESSAGE =
       "No deployment found. Pass --deployment FILE or --stack NAME, or go to the directory with deployment.json, which 'terraform apply' or, with SAM, 'handoff enroll' writes.";
 
@@ -72,8 +70,8 @@ public final class TargetOptions implements OptionSection {
       names = "--cluster",
       paramLabel = "NAME",
       description =
-          "The name of the cluster. Default: the cluster named in ./cluster.yaml, or else"
-              + " the installation's only cluster.")
+          "The name of the cluster. Default: the cluster that the deployment file or"
+              + " ./cluster.yaml names, or else the installation's only cluster.")
   private @Nullable String cluster;
 
   @Option(
@@ -86,18 +84,16 @@ public final class TargetOptions implements OptionSection {
               + " and other commands require this option.")
   private @Nullable String endpoint;
 
-  private final Map<String, String> environment;
-  private final Time time;
-  private @Nullable AwsAccess awsAccess;
+  @Spec(Spec.Target.MIXEE)
+  private CommandSpec command = CommandSpec.create();
 
-  /**
-   * Creates the options with the given environment variables.
-   *
-   * @param time the clock that the installation's clients use for timestamps and waits
-   */
-  public TargetOptions(Map<String, String> environment, Time time) {
-    this.time = time;
+  private final Map<String, String> environment;
+  private final Installations installations;
+
+  /** Creates the options with the given environment variables. */
+  public TargetOptions(Map<String, String> environment, Installations installations) {
     this.environment = Map.copyOf(environment);
+    this.installations = installations;
   }
 
   @Override
@@ -117,14 +113,33 @@ public final class TargetOptions implements OptionSection {
     }
   }
 
+  /** What a command does with its target, which decides how it treats a {@link Disagreement}. */
+  private enum Purpose {
+    READ,
+    CHANGE,
+    /** Shell completion, which has nowhere to print and must be quick. */
+    COMPLETE
+  }
+
   /**
-   * Connects to the selected cluster.
+   * Connects to the selected cluster, for a command that only reads. Prints a warning for each
+   * {@link Disagreement}.
    *
    * @throws InvalidInputException if several controllers are selected, or the selection is invalid
    * @throws NoControllerException if no controller is found, or the lookup fails
    */
   public ClusterClient open() throws NoControllerException, InvalidInputException {
-    return connect(false, selectedClusterName());
+    return connectToSelectedCluster(Purpose.READ);
+  }
+
+  /**
+   * Connects like {@link #open}, but does not look for disagreements.
+   *
+   * @throws InvalidInputException if several controllers are selected, or the selection is invalid
+   * @throws NoControllerException if no controller is found, or the lookup fails
+   */
+  public ClusterClient openToComplete() throws NoControllerException, InvalidInputException {
+    return connectToSelectedCluster(Purpose.COMPLETE);
   }
 
   /**
@@ -134,125 +149,54 @@ public final class TargetOptions implements OptionSection {
    * @throws NoControllerException if there is no controller, or the lookup fails
    */
   public ClusterClient openAll() throws NoControllerException, InvalidInputException {
-    return connect(false, cluster);
-  }
-
-  private @Nullable String selectedClusterName() {
-    return cluster != null ? cluster : SpecHere.readClusterName().orElse(null);
+    return connect(selectDeployment(Purpose.READ), cluster, Purpose.READ);
   }
 
   /**
-   * Connects like {@link #open}, for a command that changes the cluster. If several running labs
-   * match, this method fails instead of choosing the newest lab.
+   * Connects to the selected cluster, for a command that changes it.
    *
-   * @throws InvalidInputException if the selection is ambiguous or invalid
+   * @throws InvalidInputException if there is a {@link Disagreement}, several running labs match,
+   *     or the selection is invalid
    * @throws NoControllerException if there is no controller, or the lookup fails
    */
   public ClusterClient openToChange() throws NoControllerException, InvalidInputException {
-    return connect(true, selectedClusterName());
+    return connectToSelectedCluster(Purpose.CHANGE);
   }
 
   /**
-   * Connects like {@link #openToChange}, to the cluster that {@code --cluster} names, or else to
-   * the cluster of the given spec. The spec is not used to choose among running labs.
+   * Connects to the cluster of the given spec, like {@link #openToChange}, or like {@link #open}
+   * for a dry run. The spec is not used to choose among running labs.
    *
-   * @throws InvalidInputException if the selection is ambiguous or invalid
+   * @throws InvalidInputException if {@code --cluster} names another cluster, or the selection is
+   *     ambiguous or invalid
    * @throws NoControllerException if there is no controller, or the lookup fails
    */
-  public ClusterClient openToApply(ClusterSpec spec)
+  public ClusterClient openToApply(ClusterSpec spec, boolean isDryRun)
       throws NoControllerException, InvalidInputException {
-    return connect(true, cluster == null ? spec.cluster() : cluster);
-  }
-
-  private ClusterClient connect(boolean changesCluster, @Nullable String clusterName)
-      throws NoControllerException, InvalidInputException {
-    SelectedDeployment selected = selectDeployment();
-    if (selected == null) {
-      return connectToLab(changesCluster);
+    if (cluster != null && !cluster.equals(spec.cluster())) {
+      throw new Disagreement(
+              "--cluster names %s, but the spec is for the cluster %s"
+                  .formatted(cluster, spec.cluster()),
+              "Leave out --cluster, or give another file")
+          .toRefusal();
     }
-    if (selected instanceof SelectedDeployment.OnAws) {
-      requireAwsCredentials();
-    }
-    return new InstallationClient(openInstallation(selected), clusterName);
-  }
-
-  /** The deployment that the user has selected, on either AWS or Oracle Cloud. */
-  private sealed interface SelectedDeployment {
-    record OnAws(Deployment deployment) implements SelectedDeployment {
-      @Override
-      public CloudName cloud() {
-        return CloudName.aws;
-      }
-
-      @Override
-      public String region() {
-        return deployment.region();
-      }
-    }
-
-    record OnOci(OciDeployment deployment) implements SelectedDeployment {
-      @Override
-      public CloudName cloud() {
-        return CloudName.oci;
-      }
-
-      @Override
-      public String region() {
-        return deployment.region();
-      }
-    }
-
-    CloudName cloud();
-
-    String region();
-  }
-
-  private Installation openInstallation(SelectedDeployment selected) throws NoControllerException {
-    return switch (selected) {
-      case SelectedDeployment.OnAws(Deployment deployed) ->
-          new AwsInstallation(deployed, awsAccess(), time);
-      case SelectedDeployment.OnOci(OciDeployment deployed) -> {
-        try {
-          yield new OciInstallation(
-              deployed, OciAccess.loadCredentials(environment), environment, time);
-        } catch (NoCredentialsException e) {
-          throw new NoControllerException(String.valueOf(e.getMessage()));
-        }
-      }
-    };
+    Purpose purpose = isDryRun ? Purpose.READ : Purpose.CHANGE;
+    return connect(selectDeployment(purpose), spec.cluster(), purpose);
   }
 
   /**
-   * Returns the settings for calling AWS. They are created on first use, so that commands for a lab
-   * do not wait for the AWS SDK to load.
-   */
-  private AwsAccess awsAccess() {
-    if (awsAccess == null) {
-      awsAccess = AwsAccess.of(environment);
-    }
-    return awsAccess;
-  }
-
-  private void requireAwsCredentials() throws NoControllerException {
-    try {
-      awsAccess().requireCredentials();
-    } catch (NoCredentialsException e) {
-      throw new NoControllerException(String.valueOf(e.getMessage()));
-    }
-  }
-
-  /**
-   * Returns the selected installation. Does not accept a lab.
+   * Returns the selected installation, for {@code doctor}. Does not accept a lab, and leaves the
+   * check of AWS credentials to the caller.
    *
    * @throws InvalidInputException if no installation is selected, or the selection is invalid
-   * @throws NoControllerException if the cloud's credentials are missing, or the lookup fails
+   * @throws NoControllerException if Oracle's credentials are missing, or the lookup fails
    */
   public Installation openInstallation() throws NoControllerException, InvalidInputException {
-    SelectedDeployment selected = selectDeployment();
-    if (selected == null) {
+    DeploymentSource source = selectDeployment(Purpose.READ);
+    if (source == null) {
       throw new InvalidInputException(NO_DEPLOYMENT_MESSAGE);
     }
-    return openInstallation(selected);
+    return installations.openForDiagnosis(source.deployment());
   }
 
   /** Returns the value of {@code --cluster}, or null if the option was not given. */
@@ -260,11 +204,75 @@ public final class TargetOptions implements OptionSection {
     return cluster;
   }
 
+  private ClusterClient connectToSelectedCluster(Purpose purpose)
+      throws NoControllerException, InvalidInputException {
+    DeploymentSource source = selectDeployment(purpose);
+    String name = source == null || cluster != null ? cluster : findDefaultCluster(source, purpose);
+    return connect(source, name, purpose);
+  }
+
+  /**
+   * Connects to an installation, or to a lab if the source is null.
+   *
+   * @param clusterName the installation's cluster, or null if none is selected
+   */
+  private ClusterClient connect(
+      @Nullable DeploymentSource source, @Nullable String clusterName, Purpose purpose)
+      throws NoControllerException, InvalidInputException {
+    if (source == null) {
+      return connectToLab(purpose == Purpose.CHANGE);
+    }
+    Installation installation = installations.open(source.deployment());
+    try {
+      if (purpose != Purpose.COMPLETE) {
+        refuseOrWarn(Disagreement.ofAccounts(source, installation, "--deployment FILE"), purpose);
+      }
+    } catch (InvalidInputException e) {
+      installation.close();
+      throw e;
+    }
+    return new InstallationClient(installation, clusterName);
+  }
+
+  private void refuseOrWarn(Optional<Disagreement> disagreement, Purpose purpose)
+      throws InvalidInputException {
+    if (disagreement.isPresent() && purpose == Purpose.CHANGE) {
+      throw disagreement.get().toRefusal();
+    }
+    if (disagreement.isPresent() && purpose == Purpose.READ) {
+      command.commandLine().getErr().println(disagreement.get().toWarning());
+    }
+  }
+
+  /**
+   * Returns the cluster that the deployment file names, or else the one that the current directory
+   * names, or null if there is neither.
+   */
+  private @Nullable String findDefaultCluster(DeploymentSource source, Purpose purpose)
+      throws InvalidInputException {
+    Optional<String> ofSpec = WorkingDirectory.findClusterOfSpec();
+    Optional<String> ofLocalFile = WorkingDirectory.findDeployment().map(DeploymentSource::cluster);
+    if (ofSpec.isPresent()) {
+      refuseOrWarn(
+          Disagreement.ofClusters(source, WorkingDirectory.SPEC_FILE, ofSpec.get()), purpose);
+    } else if (ofLocalFile.isPresent() && deployment == null) {
+      // The option --deployment replaces ./deployment.json, but a variable may be a leftover.
+      refuseOrWarn(
+          Disagreement.ofClusters(source, WorkingDirectory.DEPLOYMENT_FILE, ofLocalFile.get()),
+          purpose);
+    }
+    return Optional.ofNullable(source.cluster())
+        .or(() -> ofSpec)
+        .or(() -> ofLocalFile)
+        .or(WorkingDirectory::guessClusterOfSpec)
+        .orElse(null);
+  }
+
   /**
    * Returns the deployment that the options, the environment or the current directory select, or
    * null if the command should connect to a lab.
    */
-  private @Nullable SelectedDeployment selectDeployment()
+  private @Nullable DeploymentSource selectDeployment(Purpose purpose)
       throws NoControllerException, InvalidInputException {
     if (Stream.of(stack, deployment, endpoint).filter(given -> given != null).count() > 1) {
       throw new InvalidInputException(
@@ -278,45 +286,37 @@ public final class TargetOptions implements OptionSection {
       return null;
     }
     if (deployment != null) {
-      return readDeploymentFile(deployment);
+      return requireCloudAndRegion(DeploymentSource.read(deployment));
     }
     if (stack != null) {
       if (cloud == CloudName.oci) {
         throw new InvalidInputException(
             "a stack is on AWS, not on Oracle Cloud (--cloud); see --deployment");
       }
-      return readStackDeployment(stack);
+      return new DeploymentSource("--stack " + stack, installations.readStack(stack, region), null);
     }
-    return findDefaultDeployment();
+    return findDefaultDeployment(purpose);
   }
 
-  private @Nullable SelectedDeployment findDefaultDeployment()
+  private @Nullable DeploymentSource findDefaultDeployment(Purpose purpose)
       throws NoControllerException, InvalidInputException {
-    String stackVariable = environment.getOrDefault(STACK_VARIABLE, "");
-    String fileVariable = environment.getOrDefault(DEPLOYMENT_VARIABLE, "");
-    if (cloud == CloudName.oci) {
-      stackVariable = "";
-    } else if (cloud == CloudName.aws && !stackVariable.isEmpty()) {
-      fileVariable = "";
-    }
-    if (!stackVariable.isEmpty() && !fileVariable.isEmpty()) {
+    List<TargetVariable> variables =
+        TargetVariable.listSetIn(environment).stream()
+            .filter(variable -> cloud != CloudName.oci || !variable.namesStack())
+            .toList();
+    if (variables.size() > 1 && cloud == null) {
       throw new InvalidInputException(
-          ("both %s and %s are set; unset one, or choose with --stack, --deployment or"
-                  + " --cloud")
-              .formatted(STACK_VARIABLE, DEPLOYMENT_VARIABLE));
+          "both %s and %s are set; unset one, or choose with --stack, --deployment or --cloud"
+              .formatted(TargetVariable.STACK, TargetVariable.DEPLOYMENT));
     }
-    if (!stackVariable.isEmpty()) {
-      requireNoRunningLab(STACK_VARIABLE + "=" + stackVariable, "--stack " + stackVariable);
-      return readStackDeployment(stackVariable);
+    if (!variables.isEmpty()) {
+      return readVariable(variables.getFirst(), purpose);
     }
-    if (!fileVariable.isEmpty()) {
-      requireNoRunningLab(DEPLOYMENT_VARIABLE + "=" + fileVariable, "--deployment " + fileVariable);
-      return readDeploymentFile(Path.of(fileVariable));
-    }
-    Path localFile = Path.of(System.getProperty("user.dir"), "deployment.json");
+    Path localFile = WorkingDirectory.resolve(WorkingDirectory.DEPLOYMENT_FILE);
     if (Files.exists(localFile)) {
-      requireNoRunningLab("./deployment.json", "--deployment deployment.json");
-      return readDeploymentFile(localFile);
+      requireNoRunningLab(WorkingDirectory.DEPLOYMENT_FILE, LOCAL_FILE_OPTION);
+      return requireCloudAndRegion(
+          DeploymentSource.read(localFile).withName(WorkingDirectory.DEPLOYMENT_FILE));
     }
     if (cloud != null) {
       throw new InvalidInputException(
@@ -324,10 +324,38 @@ public final class TargetOptions implements OptionSection {
               .formatted(
                   cloud.describe(),
                   cloud == CloudName.oci
-                      ? "--deployment FILE, or set " + DEPLOYMENT_VARIABLE
-                      : "--stack NAME or --deployment FILE, or set " + STACK_VARIABLE));
+                      ? "--deployment FILE, or set " + TargetVariable.DEPLOYMENT
+                      : "--stack NAME or --deployment FILE, or set " + TargetVariable.STACK));
     }
     return null;
+  }
+
+  private DeploymentSource readVariable(TargetVariable variable, Purpose purpose)
+      throws NoControllerException, InvalidInputException {
+    requireNoRunningLab(variable.toString(), variable.toOption());
+    DeploymentSource source = requireCloudAndRegion(variable.read(installations, region));
+    String remedy = "Choose one with %s or %s".formatted(variable.toOption(), LOCAL_FILE_OPTION);
+    refuseOrWarn(
+        WorkingDirectory.findDeployment()
+            .flatMap(local -> Disagreement.ofInstallations(source, local, remedy)),
+        purpose);
+    return source;
+  }
+
+  /** Returns the source, after checking it against {@code --cloud} and {@code --region}. */
+  private DeploymentSource requireCloudAndRegion(DeploymentSource source)
+      throws InvalidInputException {
+    Deployment named = source.deployment();
+    if (cloud != null && cloud != named.cloud()) {
+      throw new InvalidInputException(
+          "%s: it is on %s, not on %s (--cloud)"
+              .formatted(source.name(), named.cloud().describe(), cloud.describe()));
+    }
+    if (region != null && !region.equals(named.region())) {
+      throw new InvalidInputException(
+          "%s: it is in %s, not in %s (--region)".formatted(source.name(), named.region(), region));
+    }
+    return source;
   }
 
   /**
@@ -350,46 +378,6 @@ public final class TargetOptions implements OptionSection {
     }
   }
 
-  private SelectedDeployment readStackDeployment(String stackName)
-      throws NoControllerException, InvalidInputException {
-    Region stackRegion = region == null ? awsAccess().region().orElse(null) : Region.of(region);
-    if (stackRegion == null) {
-      throw new InvalidInputException(
-          "the region of stack '%s' is unknown; use --region, or set AWS_REGION"
-              .formatted(stackName));
-    }
-    requireAwsCredentials();
-    try {
-      return new SelectedDeployment.OnAws(awsAccess().readStackDeployment(stackName, stackRegion));
-    } catch (NoDeploymentException e) {
-      throw new NoControllerException(String.valueOf(e.getMessage()));
-    }
-  }
-
-  private SelectedDeployment readDeploymentFile(Path file) throws InvalidInputException {
-    try {
-      String json = Files.readString(file);
-      SelectedDeployment selected =
-          Deployments.isOnOci(json)
-              ? new SelectedDeployment.OnOci(Deployments.parseOci(json))
-              : new SelectedDeployment.OnAws(Deployment.parse(json));
-      if (cloud != null && cloud != selected.cloud()) {
-        throw new InvalidInputException(
-            "%s: it is on %s, not on %s (--cloud)"
-                .formatted(file, selected.cloud().describe(), cloud.describe()));
-      }
-      if (region != null && !region.equals(selected.region())) {
-        throw new InvalidInputException(
-            "%s: it is in %s, not in %s (--region)".formatted(file, selected.region(), region));
-      }
-      return selected;
-    } catch (IOException e) {
-      throw new InvalidInputException(file + ": it cannot be read: " + e);
-    } catch (Deployment.MalformedDeploymentException e) {
-      throw new InvalidInputException(file + ": " + e.getMessage());
-    }
-  }
-
   private ClusterClient connectToLab(boolean changesCluster)
       throws NoControllerException, InvalidInputException {
     String token = environment.get(TOKEN_VARIABLE);
@@ -398,13 +386,11 @@ public final class TargetOptions implements OptionSection {
     }
     List<LabFile.Endpoint> running = RunningLabs.listNewestFirst();
     if (endpoint != null) {
-      return running.stream()
-          .filter(lab -> lab.url().equals(endpoint))
-          .findFirst()
-          .map(LabClient::new)
-          .orElseThrow(() ->
-              new NoControllerException(
-                  "no lab runs at " + endpoint + "; check the URL, or set " + TOKEN_VARIABLE));
+      running = running.stream().filter(lab -> lab.url().equals(endpoint)).toList();
+      if (running.isEmpty()) {
+        throw new NoControllerException(
+            "no lab runs at " + endpoint + "; check the URL, or set " + TOKEN_VARIABLE);
+      }
     }
     if (running.isEmpty()) {
       throw new NoControllerException(

@@ -1,7 +1,7 @@
 package dev.handoff.commands.doctor;
 
+import dev.handoff.commands.installation.AwsDeployment;
 import dev.handoff.commands.installation.AwsInstallation;
-import dev.handoff.commands.installation.Deployment;
 import dev.handoff.commands.installation.NoCredentialsException;
 import dev.handoff.dispatch.preflight.NetworkFinding;
 import dev.handoff.dispatch.preflight.Preflight;
@@ -52,7 +52,7 @@ public final class Doctor {
     ClusterChecks clusters = new ClusterChecks(installation, cliVersion, results);
     clusters.reportOpenAlerts(cluster);
     checkIdentity();
-    Deployment deployment = installation.deployment();
+    AwsDeployment deployment = installation.deployment();
     ClockSkew clock = ClockSkew.measure(installation.dynamoDb(), installation.tables());
     results.accept(clock.check());
     new TableChecks(installation.dynamoDb(), installation.tables()).run().forEach(results);
@@ -96,7 +96,7 @@ public final class Doctor {
               : Check.warn(
                   "credentials",
                   "you are %s, and the installation is in account %s".formatted(caller, account),
-                  "unless you mean to cross accounts, choose another profile (AWS_PROFILE)"));
+                  "choose a profile of that account (AWS_PROFILE); until then, commands that change something refuse"));
     } catch (SdkException e) {
       results.accept(
           Check.fail(

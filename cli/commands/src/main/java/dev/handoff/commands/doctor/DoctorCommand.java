@@ -49,6 +49,8 @@ public final class DoctorCommand extends BaseCommand {
             new Doctor(aws, connection.cluster(), version, this::printAndCountResult).run();
         case OciInstallation oci ->
             new OciDoctor(oci, connection.cluster(), version, this::printAndCountResult).run();
+        default ->
+            throw new IllegalStateException("no checks for " + installation.describeLocation());
       }
     }
     boolean ok = !outcomeCounts.containsKey(Check.Outcome.FAIL);

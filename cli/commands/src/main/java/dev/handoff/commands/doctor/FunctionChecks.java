@@ -1,6 +1,6 @@
 package dev.handoff.commands.doctor;
 
-import dev.handoff.commands.installation.Deployment;
+import dev.handoff.commands.installation.AwsDeployment;
 import dev.handoff.commands.installation.InvocationResult;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,7 +16,7 @@ import software.amazon.awssdk.services.lambda.model.ResourceNotFoundException;
 import software.amazon.awssdk.services.lambda.model.State;
 
 /** Checks the controller's Lambda function, its DynamoDB stream trigger and its permissions. */
-record FunctionChecks(Deployment deployment, LambdaClient lambda, @Nullable String cliVersion) {
+record FunctionChecks(AwsDeployment deployment, LambdaClient lambda, @Nullable String cliVersion) {
 
   private static final String AREA = "function";
   private static final String LOG_GROUP_PREFIX = "/aws/lambda/";
@@ -54,7 +54,8 @@ record FunctionChecks(Deployment deployment, LambdaClient lambda, @Nullable Stri
     }
   }
 
-  static Check checkConfiguration(Deployment deployment, GetFunctionConfigurationResponse config) {
+  static Check checkConfiguration(
+      AwsDeployment deployment, GetFunctionConfigurationResponse config) {
     if (config.state() != null && config.state() != State.ACTIVE) {
       return Check.fail(
           AREA,
@@ -95,7 +96,7 @@ record FunctionChecks(Deployment deployment, LambdaClient lambda, @Nullable Stri
   }
 
   static Check checkEventSources(
-      Deployment deployment, List<EventSourceMappingConfiguration> mappings) {
+      AwsDeployment deployment, List<EventSourceMappingConfiguration> mappings) {
     String stream = ":table/" + deployment.tables() + "-nodes/stream/";
     var nodesTableMappings =
         mappings.stream()

@@ -2,7 +2,6 @@ package dev.handoff.commands.drill;
 
 import dev.handoff.controller.port.Time;
 import dev.handoff.controller.record.ClusterRecord;
-import dev.handoff.controller.record.RuntimeConstraint;
 import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.JournalEntry;
 import dev.handoff.events.OperatorCommand;
@@ -20,7 +19,6 @@ import dev.handoff.ui.status.GroupState;
 import dev.handoff.ui.status.NodeState;
 import java.net.URI;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -71,17 +69,9 @@ public final class Drill {
    * @param onlineNodes the number of online nodes
    * @param url the URL at which the local lab serves an address of the group, or null if the
    *     cluster is not a lab
-   * @param moveToRestore an existing manual move to the current owner, which is restored when the
-   *     group moves back, or null if there is none
    */
   public record Exercise(
-      String group,
-      String from,
-      String to,
-      long epoch,
-      int onlineNodes,
-      @Nullable URI url,
-      @Nullable RuntimeConstraint moveToRestore) {}
+      String group, String from, String to, long epoch, int onlineNodes, @Nullable URI url) {}
 
   /**
    * Checks the drill's preconditions, chooses the target node, and returns the drill's parameters.
@@ -96,14 +86,8 @@ public final class Drill {
     ClusterView view = client.status();
     ClusterRecord record = client.record();
     GroupView group = requireGroup(view, record.spec(), groupOrResource);
-    List<RuntimeConstraint> manualMoves = activeManualMoves(record, group.name());
     List<String> reasons = new ArrayList<>(findExistingProblems(view, group));
-    manualMoves.stream()
-        .filter(manualMove -> !manualMove.isOn(String.valueOf(group.owner())))
-        .forEach(manualMove ->
-            reasons.add(
-                "it was manually moved to %s ('%s' undoes that)"
-                    .formatted(manualMove.node(), manualMove.undoCommand())));
+    reasons.addAll(describeManualMoves(record, group.name()));
     String to =
         targetNode != null
             ? targetNode
@@ -133,17 +117,20 @@ public final class Drill {
         Objects.requireNonNull(to),
         group.epoch(),
         online,
-        findLabUrl(view, group),
-        manualMoves.isEmpty() ? null : manualMoves.getFirst());
+        findLabUrl(view, group));
   }
 
-  /** Returns the active manual moves that the drill would replace. */
-  private List<RuntimeConstraint> activeManualMoves(ClusterRecord record, String group) {
+  /**
+   * Returns an objection for each manual move of the group. The drill's own move would replace it,
+   * and a drill that fails or is interrupted could not put it back.
+   */
+  private List<String> describeManualMoves(ClusterRecord record, String group) {
     return record.constraints().stream()
-        .filter(constraint -> constraint.group().equals(group) && !constraint.isExpired(time.now()))
-        .filter(constraint ->
-            constraint.kind() == RuntimeConstraint.Kind.PREFER
-                || constraint.kind() == RuntimeConstraint.Kind.MOVE)
+        .filter(constraint -> constraint.group().equals(group) && constraint.kind().isMove())
+        .filter(move -> !move.isExpired(time.now()))
+        .map(move ->
+            "the drill would replace a manual move of %s; remove that first with '%s'"
+                .formatted(group, move.undoCommand()))
         .toList();
   }
 
@@ -217,12 +204,12 @@ public final class Drill {
    */
   public ClusterEvent.OwnerChanged move(Exercise exercise, Duration timeout)
       throws ClusterClientException {
-    return moveAndWait(exercise.group(), exercise.to(), MOVE_LIFETIME, exercise.epoch(), timeout);
+    return moveAndWait(exercise.group(), exercise.to(), exercise.epoch(), timeout);
   }
 
   /**
    * Moves the group back to its original owner, and waits until the group is served. The drill's
-   * manual move is cleared, or replaced by the manual move that existed before the drill.
+   * manual move is cleared.
    *
    * @param firstMove the journal event of the drill's first move
    * @param timeout the maximum time to wait for the move
@@ -232,34 +219,18 @@ public final class Drill {
   public ClusterEvent.OwnerChanged moveBack(
       Exercise exercise, ClusterEvent.OwnerChanged firstMove, Duration timeout)
       throws ClusterClientException {
-    RuntimeConstraint moveToRestore = exercise.moveToRestore();
-    Instant now = time.now();
-    if (moveToRestore != null && !moveToRestore.isExpired(now)) {
-      return moveAndWait(
-          exercise.group(),
-          exercise.from(),
-          remainingLifetime(moveToRestore, now),
-          firstMove.epoch(),
-          timeout);
-    }
     ClusterEvent.OwnerChanged back =
-        moveAndWait(exercise.group(), exercise.from(), MOVE_LIFETIME, firstMove.epoch(), timeout);
+        moveAndWait(exercise.group(), exercise.from(), firstMove.epoch(), timeout);
     // Clear only the constraints for the original owner. The drill did not create the bans on other
     // nodes, so they must stay.
     client.operate(new OperatorCommand.Clear(exercise.group(), exercise.from()));
     return back;
   }
 
-  private static Lifetime remainingLifetime(RuntimeConstraint manualMove, Instant now) {
-    return manualMove.until() == null
-        ? Lifetime.FOREVER
-        : Lifetime.of(Duration.between(now, manualMove.until()));
-  }
-
   private ClusterEvent.OwnerChanged moveAndWait(
-      String group, String targetNode, Lifetime moveLifetime, long previousEpoch, Duration timeout)
+      String group, String targetNode, long previousEpoch, Duration timeout)
       throws ClusterClientException {
-    var move = new OperatorCommand.Move(group, targetNode, moveLifetime, true, false);
+    var move = new OperatorCommand.Move(group, targetNode, MOVE_LIFETIME, true, false);
     var progress = new MoveProgress(client, move, phaseListener);
     progress.sendCommand();
     long deadlineNanos = time.nanos() + timeout.toNanos();

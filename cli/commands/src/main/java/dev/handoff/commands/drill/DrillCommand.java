@@ -1,11 +1,13 @@
 package dev.handoff.commands.drill;
 
+import dev.handoff.commands.change.CommandText;
+import dev.handoff.commands.change.TrackedChange;
 import dev.handoff.commands.connection.TargetOptions;
 import dev.handoff.commands.connection.TargetOptions.NoControllerException;
 import dev.handoff.commands.drill.Drill.Exercise;
 import dev.handoff.controller.port.Time;
-import dev.handoff.dispatch.SystemTime;
 import dev.handoff.events.ClusterEvent;
+import dev.handoff.events.OperatorCommand;
 import dev.handoff.events.text.TimeText;
 import dev.handoff.lab.net.OutageLog;
 import dev.handoff.lab.net.SteadyCaller;
@@ -35,8 +37,8 @@ import picocli.CommandLine.Parameters;
     description = {
       "Move a group as a test, and measure the downtime.",
       "The drill moves the group in the same way as 'handoff move', but the move expires"
-          + " after 10 minutes. The drill does not start if any node is unreachable, or if no"
-          + " other node can run the group.",
+          + " after 10 minutes. The drill does not start if any node is unreachable, if no"
+          + " other node can run the group, or while a manual move of the group is in force.",
       "The exit code is 1 if the drill does not start, a move fails or is rolled back, or the"
           + " URL does not answer at the end."
     },
@@ -74,7 +76,7 @@ public final class DrillCommand extends BaseCommand {
 
   @Option(
       names = "--back",
-      description = "Move the group back afterwards, and restore earlier moves and bans.")
+      description = "Move the group back afterwards, and remove the drill's move.")
   private boolean back;
 
   @Option(
@@ -94,15 +96,16 @@ public final class DrillCommand extends BaseCommand {
 
   @Mixin private final TargetOptions connection;
 
-  private final Time time = new SystemTime();
+  private final Time time;
 
-  public DrillCommand(TargetOptions connection) {
+  /** Creates the command, which waits by the given clock. */
+  public DrillCommand(TargetOptions connection, Time time) {
     this.connection = connection;
+    this.time = time;
   }
 
   @Override
-  public Integer call()
-      throws NoControllerException, InvalidInputException, ClusterClientException {
+  public Integer call() throws NoControllerException, InvalidInputException {
     if (url != null && !String.valueOf(url.getScheme()).matches("https?")) {
       throw new InvalidInputException("--url " + url + ": it must begin with http:// or https://");
     }
@@ -115,22 +118,48 @@ public final class DrillCommand extends BaseCommand {
           output + ": it cannot be written; no drill, and nothing was changed");
     }
     try (ClusterClient client = connection.openToChange()) {
-      Drill drill = new Drill(client, time, err()::println);
-      Exercise exercise = drill.prepare(group, node);
-      print(
-          "checked  %s is served by %s; %s can take over; %d nodes are online"
-              .formatted(exercise.group(), exercise.from(), exercise.to(), exercise.onlineNodes()));
-      URI calledUrl = url == null ? exercise.url() : url;
-      if (calledUrl == null) {
-        print("client   none; use --url URL to measure the downtime");
-        runDrill(client, drill, exercise, null);
-      } else {
-        try (SteadyCaller caller = SteadyCaller.start(new UrlCall(calledUrl))) {
-          runDrill(client, drill, exercise, requireSteadyResponses(caller.outageLog(), calledUrl));
-        }
+      var advice = new DrillAdvice(new CommandText(command.commandLine()));
+      return new TrackedChange(client, time, command.commandLine(), advice).run(this::checkAndRun);
+    }
+  }
+
+  private int checkAndRun(ClusterClient client)
+      throws ClusterClientException, InvalidInputException {
+    Drill drill = new Drill(client, time, err()::println);
+    Exercise exercise = drill.prepare(group, node);
+    print(
+        "checked  %s is served by %s; %s can take over; %d nodes are online"
+            .formatted(exercise.group(), exercise.from(), exercise.to(), exercise.onlineNodes()));
+    URI calledUrl = url == null ? exercise.url() : url;
+    if (calledUrl == null) {
+      print("client   none; use --url URL to measure the downtime");
+      runDrill(client, drill, exercise, null);
+    } else {
+      try (SteadyCaller caller = SteadyCaller.start(new UrlCall(calledUrl))) {
+        runDrill(client, drill, exercise, requireSteadyResponses(caller.outageLog(), calledUrl));
       }
     }
     return ExitCode.DONE;
+  }
+
+  /** What a drill says if it ends early. It sends moves to a named node, and then a clear. */
+  private record DrillAdvice(CommandText text) implements TrackedChange.Advice {
+    @Override
+    public String afterLostReply(OperatorCommand request) {
+      return "The drill has ended. To finish its last step, run: "
+          + text.forSameTarget(request.describe());
+    }
+
+    @Override
+    public String afterAcceptance(OperatorCommand request) {
+      return request instanceof OperatorCommand.Move move
+          ? "the drill has ended after moving %s to %s, and that move is in force for 10 minutes. To end it earlier, run: %s"
+              .formatted(
+                  move.group(),
+                  move.node(),
+                  text.forSameTarget("clear " + move.group() + " " + move.node()))
+          : "the group is back, and the drill has left nothing to undo";
+    }
   }
 
   /**
@@ -183,7 +212,9 @@ public final class DrillCommand extends BaseCommand {
     }
     if (!served) {
       throw new ClusterClientException(
-          "a client of " + exercise.group() + " was not served steadily again", true);
+          "a client of %s was not served steadily again. The group is now on %s; see 'handoff status'"
+              .formatted(exercise.group(), back ? exercise.from() : exercise.to()),
+          true);
     }
     print(
         back

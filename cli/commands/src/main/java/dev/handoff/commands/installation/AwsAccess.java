@@ -8,6 +8,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import software.amazon.awssdk.auth.credentials.AwsCredentialsProvider;
@@ -36,6 +40,8 @@ public record AwsAccess(Map<String, String> environment, AwsCredentialsProvider 
 
   private static final List<String> EXPORT_CREDENTIALS_COMMAND =
       List.of("aws", "configure", "export-credentials", "--format", "process");
+
+  private static final Duration MAX_IDENTITY_WAIT = Duration.ofSeconds(2);
 
   public AwsAccess {
     environment = Map.copyOf(environment);
@@ -147,7 +153,7 @@ public record AwsAccess(Map<String, String> environment, AwsCredentialsProvider 
    * Returns the controller function's settings for a deployment, so that this process can use the
    * function's AWS adapters.
    */
-  public AwsSettings settings(Deployment deployment) {
+  public AwsSettings settings(AwsDeployment deployment) {
     Map<String, String> variables = new HashMap<>(environment);
     variables.put("AWS_REGION", deployment.region());
     variables.put("HANDOFF_ACCOUNT", deployment.account());
@@ -175,11 +181,38 @@ public record AwsAccess(Map<String, String> environment, AwsCredentialsProvider 
    * @throws SdkException if the call fails
    */
   public String fetchCallerArn(Region region) {
-    // Use a short timeout, because commands also work without the caller's identity.
-    CallLimits limits = CallLimits.retrying(3, Duration.ofSeconds(6), Duration.ofSeconds(6));
-    try (StsClient sts = configure(StsClient.builder(), "STS", region, limits).build()) {
+    try (StsClient sts = newStsClient(region)) {
       return sts.getCallerIdentity().arn();
     }
+  }
+
+  /**
+   * Returns the caller's ARN, or empty if STS fails or does not answer within two seconds. An
+   * urgent command must not wait for STS, which may be down while the installation works.
+   */
+  Optional<String> findCallerArn(Region region) {
+    StsClient sts = newStsClient(region);
+    FutureTask<String> call =
+        new FutureTask<>(() -> {
+          try (sts) {
+            return sts.getCallerIdentity().arn();
+          }
+        });
+    // Call on another thread, because the SDK's own timeouts do not end a name lookup.
+    Thread.ofPlatform().daemon().start(call);
+    try {
+      return Optional.ofNullable(call.get(MAX_IDENTITY_WAIT.toMillis(), TimeUnit.MILLISECONDS));
+    } catch (ExecutionException | TimeoutException _) {
+      return Optional.empty();
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
+      return Optional.empty();
+    }
+  }
+
+  private StsClient newStsClient(Region region) {
+    CallLimits limits = CallLimits.retrying(3, Duration.ofSeconds(6), Duration.ofSeconds(6));
+    return configure(StsClient.builder(), "STS", region, limits).build();
   }
 
   /**
@@ -188,7 +221,8 @@ public record AwsAccess(Map<String, String> environment, AwsCredentialsProvider 
    * @throws NoDeploymentException if the stack does not exist or is not a Handoff installation, or
    *     the call fails
    */
-  public Deployment readStackDeployment(String stack, Region region) throws NoDeploymentException {
+  public AwsDeployment readStackDeployment(String stack, Region region)
+      throws NoDeploymentException {
     CallLimits limits = CallLimits.retrying(3, Duration.ofSeconds(30), Duration.ofMinutes(1));
     try (CloudFormationClient client =
         configure(CloudFormationClient.builder(), "CLOUDFORMATION", region, limits).build()) {

@@ -22,25 +22,34 @@ import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.NodeSpec;
 import dev.handoff.events.spec.PoolSpec;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
-import software.amazon.awssdk.core.exception.SdkException;
 import software.amazon.awssdk.regions.Region;
 import software.amazon.awssdk.services.autoscaling.AutoScalingClient;
 import software.amazon.awssdk.services.dynamodb.DynamoDbClient;
 import software.amazon.awssdk.services.ec2.Ec2Client;
 import software.amazon.awssdk.services.lambda.LambdaClient;
 import software.amazon.awssdk.services.sns.SnsClient;
+import software.amazon.awssdk.utils.Lazy;
 
 /** An installation on AWS. */
 public final class AwsInstallation implements Installation {
 
-  private final Deployment deployment;
+  /** The index of the account in {@code arn:partition:service:region:account:resource}. */
+  private static final int ARN_ACCOUNT_FIELD = 4;
+
+  private final AwsDeployment deployment;
   private final AwsAccess access;
   private final Time time;
   private final DynamoDbClient dynamoDb;
   private final AwsClients clients;
+
+  /** The caller's ARN. STS is asked at most once, and only if a command needs the answer. */
+  private final Supplier<Optional<String>> callerArn;
 
   /**
    * The EC2 client, or null until it is first used. It is built lazily, because building it takes
@@ -48,15 +57,16 @@ public final class AwsInstallation implements Installation {
    */
   private @Nullable Ec2Client ec2;
 
-  public AwsInstallation(Deployment deployment, AwsAccess access, Time time) {
+  public AwsInstallation(AwsDeployment deployment, AwsAccess access, Time time) {
     this.time = time;
     this.deployment = deployment;
     this.access = access;
     clients = new AwsClients(access.settings(deployment), access.credentials());
     dynamoDb = clients.dynamoDb();
+    callerArn = new Lazy<>(() -> access.findCallerArn(Region.of(deployment.region())))::getValue;
   }
 
-  public Deployment deployment() {
+  public AwsDeployment deployment() {
     return deployment;
   }
 
@@ -102,13 +112,17 @@ public final class AwsInstallation implements Installation {
 
   @Override
   public String callerIdentity() {
-    try {
-      return access.fetchCallerArn(region());
-    } catch (SdkException e) {
-      // Fall back to the local user name, so that a failed lookup does not block the command. The
-      // name is only informational, because Lambda does the authorization.
-      return System.getProperty("user.name");
-    }
+    // Fall back to the local user name, so that a failed lookup does not block the command. The
+    // name is only informational, because Lambda does the authorization.
+    return callerArn.get().orElseGet(() -> System.getProperty("user.name"));
+  }
+
+  @Override
+  public Optional<String> findForeignAccount() {
+    return callerArn
+        .get()
+        .flatMap(arn -> Arrays.stream(arn.split(":", -1)).skip(ARN_ACCOUNT_FIELD).findFirst())
+        .filter(account -> !account.equals(deployment.account()));
   }
 
   @Override
@@ -118,8 +132,7 @@ public final class AwsInstallation implements Installation {
 
   @Override
   public String describeLocation() {
-    return "installation %s in %s, account %s"
-        .formatted(deployment.tables(), deployment.region(), deployment.account());
+    return deployment.describeLocation();
   }
 
   @Override

@@ -19,7 +19,7 @@ import software.amazon.awssdk.services.lambda.LambdaClient;
 import software.amazon.awssdk.services.lambda.model.InvokeResponse;
 
 /** Sends operator commands to the controller function with a synchronous Lambda Invoke. */
-record ControllerFunctionClient(Deployment deployment, LambdaClient lambda) {
+record ControllerFunctionClient(AwsDeployment deployment, LambdaClient lambda) {
 
   /**
    * The retry policy and timeouts for invoking the controller. Only throttled calls are retried,

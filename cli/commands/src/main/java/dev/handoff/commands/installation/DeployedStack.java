@@ -15,7 +15,7 @@ import software.amazon.awssdk.services.cloudformation.model.StackStatus;
  * @param parameters the stack's parameters by name, including those that have their default value
  */
 public record DeployedStack(
-    Deployment deployment, Map<String, String> parameters, Map<String, String> outputs) {
+    AwsDeployment deployment, Map<String, String> parameters, Map<String, String> outputs) {
 
   /**
    * The name of the stack output that holds the controller function's version. {@code handoff init}
@@ -50,12 +50,12 @@ public record DeployedStack(
                     + "version; it has %s")
                 .formatted(name, outputs.isEmpty() ? "none" : outputs.keySet()));
       }
-      return new DeployedStack(Deployment.parse(json), parameters, outputs);
+      return new DeployedStack(AwsDeployment.parse(json), parameters, outputs);
     } catch (SdkException e) {
       throw new NoDeploymentException(
           "asking CloudFormation in %s for the stack '%s': %s"
               .formatted(region, name, e.getMessage()));
-    } catch (Deployment.MalformedDeploymentException e) {
+    } catch (MalformedDeploymentException e) {
       throw new NoDeploymentException(
           "the output Deployment of the stack '" + name + "': " + e.getMessage());
     }

@@ -8,13 +8,13 @@ import dev.handoff.controller.port.Time;
 import dev.handoff.dispatch.preflight.Preflight;
 import dev.handoff.events.spec.ClusterSpec;
 import java.util.Collection;
+import java.util.Optional;
 
 /**
  * Gives the command line access to a deployed controller. It invokes the controller function, and
  * reads state directly with the same cloud adapters that the function uses.
  */
-public sealed interface Installation extends AutoCloseable
-    permits AwsInstallation, OciInstallation {
+public interface Installation extends AutoCloseable {
 
   ClusterStore store();
 
@@ -39,6 +39,14 @@ public sealed interface Installation extends AutoCloseable
 
   /** Returns the caller's identity for the log and journal. Informational only. */
   String callerIdentity();
+
+  /**
+   * Returns the account of the caller's credentials, if it is known to differ from the
+   * installation's account. Takes at most two seconds.
+   */
+  default Optional<String> findForeignAccount() {
+    return Optional.empty();
+  }
 
   /** Returns the installation's topic for alerts, or an empty string if it is unknown. */
   String topic();

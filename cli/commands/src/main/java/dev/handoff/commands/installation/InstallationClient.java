@@ -24,6 +24,7 @@ import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.NodeSpec;
 import dev.handoff.ui.client.ClusterClient;
 import dev.handoff.ui.client.ClusterClientException;
+import dev.handoff.ui.client.ClusterClientException.Kind;
 import dev.handoff.ui.status.BeatSnapshot;
 import dev.handoff.ui.status.ClusterView;
 import java.time.Duration;
@@ -38,8 +39,6 @@ import org.jspecify.annotations.Nullable;
  * state store, so they need only read access and work while the function is down.
  */
 public final class InstallationClient implements ClusterClient {
-
-  private static final int MAX_JOURNAL_ENTRIES = 1_000;
 
   private final Installation installation;
   private final @Nullable String selectedCluster;
@@ -79,13 +78,9 @@ public final class InstallationClient implements ClusterClient {
     return switch (installation.invoke(buildOperatorEvent(cluster, command))) {
       case InvocationResult.Answered answered -> parseReply(answered.payload()) + note;
       case InvocationResult.NotInvoked notInvoked ->
-          throw new ClusterClientException("nothing was changed: " + notInvoked.reason(), false);
+          throw new ClusterClientException(notInvoked.reason(), Kind.UNREACHABLE);
       case InvocationResult.Indeterminate indeterminate ->
-          throw new ClusterClientException(
-              ("it is not known whether the command took effect: %s. 'handoff status' "
-                      + "shows the current state; repeating the command does no harm")
-                  .formatted(indeterminate.reason()),
-              false);
+          throw new ClusterClientException(indeterminate.reason(), Kind.OUTCOME_UNKNOWN);
     };
   }
 
@@ -101,7 +96,7 @@ public final class InstallationClient implements ClusterClient {
       case Reading.Absent _ -> ApplyPreview.NO_CHANGES;
       case Reading.Unreadable unreadable ->
           throw new ClusterClientException(
-              "nothing was changed: it is not known whether this stops a group (%s); --yes does it without that check"
+              "it is not known whether this stops a group (%s); --yes does it without that check"
                   .formatted(unreadable.detail()),
               false);
     };
@@ -203,7 +198,7 @@ public final class InstallationClient implements ClusterClient {
                     .formatted(other)
                 + " nodes of '%s' could read orders of the other; give it another name"
                     .formatted(cluster),
-            ClusterClientException.Kind.INPUT);
+            Kind.INPUT);
       }
     }
     return "";
@@ -223,11 +218,12 @@ public final class InstallationClient implements ClusterClient {
         case Reply.Done done -> done.message();
         case Reply.Refused refused -> throw new ClusterClientException(refused.why(), true);
         case Reply.Unavailable unavailable ->
-            throw new ClusterClientException(unavailable.why(), false);
+            throw new ClusterClientException(unavailable.why(), Kind.OUTCOME_UNKNOWN);
       };
     } catch (MalformedMessageException e) {
       throw new ClusterClientException(
-          "this version cannot parse the function's response: " + e.getMessage(), false);
+          "this version cannot parse the function's response: " + e.getMessage(),
+          Kind.OUTCOME_UNKNOWN);
     }
   }
 
@@ -266,11 +262,11 @@ public final class InstallationClient implements ClusterClient {
 
   @Override
   public List<ClusterView> overview() throws ClusterClientException {
+    if (selectedCluster != null) {
+      return List.of(readClusterView(readClusterRecord(selectedCluster), List.of()));
+    }
     try {
-      return Parallel.map(
-              selectedCluster == null ? listClusterNames() : List.of(selectedCluster),
-              this::readClusterSummary)
-          .stream()
+      return Parallel.map(listClusterNames(), this::readClusterSummary).stream()
           .flatMap(Optional::stream)
           .toList();
     } catch (CloudUnavailableException e) {
@@ -294,7 +290,7 @@ public final class InstallationClient implements ClusterClient {
   public List<JournalEntry> history(int limit) throws ClusterClientException {
     String cluster = resolveClusterName();
     try {
-      return installation.journal().newest(cluster, Math.clamp(limit, 1, MAX_JOURNAL_ENTRIES));
+      return installation.journal().newest(cluster, Math.clamp(limit, 1, MAX_HISTORY));
     } catch (CloudUnavailableException e) {
       throw new ClusterClientException(String.valueOf(e.getMessage()), false);
     }
@@ -333,6 +329,11 @@ public final class InstallationClient implements ClusterClient {
   @Override
   public String describeLocation() {
     return installation.describeLocation();
+  }
+
+  @Override
+  public String describeTarget() throws ClusterClientException {
+    return "cluster %s (%s)".formatted(resolveClusterName(), describeLocation());
   }
 
   private List<Located> locateAddresses(ClusterRecord record) {
@@ -383,7 +384,7 @@ public final class InstallationClient implements ClusterClient {
               listClusterNames().isEmpty()
                   ? "there is no cluster '%s' yet; 'handoff apply cluster.yaml' creates it"
                       .formatted(cluster)
-                  : "there is no cluster '%s': %s (--cluster NAME chooses one, and so does ./cluster.yaml)"
+                  : "there is no cluster '%s': %s (--cluster NAME chooses one, and so does a cluster's directory)"
                       .formatted(
                           cluster, Suggestion.describeAlternatives(cluster, listClusterNames())),
               true);

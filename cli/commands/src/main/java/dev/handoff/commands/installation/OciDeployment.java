@@ -3,8 +3,8 @@ package dev.handoff.commands.installation;
 import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
-import dev.handoff.commands.installation.Deployment.MalformedDeploymentException;
 import dev.handoff.oci.client.OciSettings;
+import dev.handoff.ui.CloudName;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.util.List;
@@ -31,23 +31,36 @@ public record OciDeployment(
     String function,
     String functionEndpoint,
     String topic,
-    List<String> subnets) {
+    List<String> subnets)
+    implements Deployment {
 
   private static final String EXPECTED_FORMAT =
       "a deployment on Oracle Cloud is a JSON object with cloud, region, compartment, namespace,"
           + " bucket, function, functionEndpoint and topic, as the output 'deployment' has it; or"
           + " what 'terraform output -json' prints";
 
+  /**
+   * Parses a deployment object or the output of {@code terraform output -json}.
+   *
+   * @throws MalformedDeploymentException if the text has neither format, or a field is missing or
+   *     invalid
+   */
+  public static OciDeployment parse(String json) throws MalformedDeploymentException {
+    return fromJson(DeploymentJson.extractObject(json));
+  }
+
   static OciDeployment fromJson(JsonObject object) throws MalformedDeploymentException {
     OciDeployment deployment =
         new OciDeployment(
-            Deployment.requireString(object, "region", EXPECTED_FORMAT),
-            Deployment.requireString(object, "compartment", EXPECTED_FORMAT),
-            Deployment.requireString(object, "namespace", EXPECTED_FORMAT),
-            Deployment.requireString(object, "bucket", EXPECTED_FORMAT),
-            Deployment.requireString(object, "function", EXPECTED_FORMAT),
-            Deployment.requireString(object, "functionEndpoint", EXPECTED_FORMAT),
-            object.has("topic") ? Deployment.requireString(object, "topic", EXPECTED_FORMAT) : "",
+            DeploymentJson.requireString(object, "region", EXPECTED_FORMAT),
+            DeploymentJson.requireString(object, "compartment", EXPECTED_FORMAT),
+            DeploymentJson.requireString(object, "namespace", EXPECTED_FORMAT),
+            DeploymentJson.requireString(object, "bucket", EXPECTED_FORMAT),
+            DeploymentJson.requireString(object, "function", EXPECTED_FORMAT),
+            DeploymentJson.requireString(object, "functionEndpoint", EXPECTED_FORMAT),
+            object.has("topic")
+                ? DeploymentJson.requireString(object, "topic", EXPECTED_FORMAT)
+                : "",
             object.get("subnets") instanceof JsonArray subnets
                 ? subnets.asList().stream()
                     .filter(JsonElement::isJsonPrimitive)
@@ -64,6 +77,16 @@ public record OciDeployment(
               .formatted(deployment.functionEndpoint));
     }
     return deployment;
+  }
+
+  @Override
+  public CloudName cloud() {
+    return CloudName.oci;
+  }
+
+  @Override
+  public String describeLocation() {
+    return "installation %s in %s, compartment %s".formatted(name, region, compartment);
   }
 
   /** Returns whether the text is an HTTP or HTTPS URL. Plain HTTP is accepted for local servers. */

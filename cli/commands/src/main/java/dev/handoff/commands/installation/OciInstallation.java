@@ -224,8 +224,7 @@ public final class OciInstallation implements Installation {
 
   @Override
   public String describeLocation() {
-    return "installation %s in %s, compartment %s"
-        .formatted(deployment.name(), deployment.region(), deployment.compartment());
+    return deployment.describeLocation();
   }
 
   @Override

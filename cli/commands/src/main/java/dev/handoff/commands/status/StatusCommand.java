@@ -3,6 +3,7 @@ package dev.handoff.commands.status;
 import com.google.gson.JsonObject;
 import dev.handoff.commands.connection.TargetOptions;
 import dev.handoff.commands.connection.TargetOptions.NoControllerException;
+import dev.handoff.commands.installation.InstallationClient;
 import dev.handoff.controller.serving.ServiceStatus;
 import dev.handoff.ui.BaseCommand;
 import dev.handoff.ui.ExitCode;
@@ -86,7 +87,7 @@ public final class StatusCommand extends BaseCommand {
 
   private int printStatus(ClusterClient controller, int columns) throws ClusterClientException {
     boolean showsOverview = all || controller.coversSeveralClusters();
-    List<ClusterView> views = showsOverview ? controller.overview() : List.of(controller.status());
+    List<ClusterView> views = readViews(controller, showsOverview);
     if (json) {
       for (ClusterView view : views) {
         JsonObject line = toJsonLine(view);
@@ -95,12 +96,11 @@ public final class StatusCommand extends BaseCommand {
           // empty list would wrongly suggest that the cluster has no addresses.
           line.remove("addresses");
         }
+        line.addProperty("location", controller.describeLocation());
         out().println(line);
       }
-    } else if (showsOverview) {
-      ClusterListText.renderLines(views, columns, terminal.colors()).forEach(out()::println);
     } else {
-      StatusText.lines(views.getFirst(), columns, terminal.colors()).forEach(out()::println);
+      renderLines(controller, views, showsOverview, columns).forEach(out()::println);
     }
     out().flush();
     return exitCode(views);
@@ -122,9 +122,27 @@ public final class StatusCommand extends BaseCommand {
 
   private List<String> fetchStatusLines(ClusterClient controller, int columns)
       throws ClusterClientException {
-    return all || controller.coversSeveralClusters()
-        ? ClusterListText.renderLines(controller.overview(), columns, terminal.colors())
-        : StatusText.lines(controller.status(), columns, terminal.colors());
+    boolean showsOverview = all || controller.coversSeveralClusters();
+    return renderLines(controller, readViews(controller, showsOverview), showsOverview, columns);
+  }
+
+  private static List<ClusterView> readViews(ClusterClient controller, boolean showsOverview)
+      throws ClusterClientException {
+    return showsOverview ? controller.overview() : List.of(controller.status());
+  }
+
+  /** Renders the status, followed by the installation that it was read from. */
+  private List<String> renderLines(
+      ClusterClient controller, List<ClusterView> views, boolean showsOverview, int columns) {
+    List<String> lines =
+        new ArrayList<>(
+            showsOverview
+                ? ClusterListText.renderLines(views, columns, terminal.colors())
+                : StatusText.lines(views.getFirst(), columns, terminal.colors()));
+    if (controller instanceof InstallationClient) {
+      lines.addAll(List.of("", "Read from " + controller.describeLocation()));
+    }
+    return lines;
   }
 
   /** Refreshes the status, and keeps polling while the controller is unreachable. */

@@ -20,12 +20,14 @@ class ConfirmationTest {
       new ApplyPreview(
           null, List.of("constraints changed"), List.of("web MOVES from a to b"), true);
 
+  private static final String TARGET = "cluster web (prod)";
+
   private final StringWriter screen = new StringWriter();
   private final PrintWriter out = new PrintWriter(screen);
 
   @Test
   void showsTheInterruptionAndGoesOnAfterYes() throws Exception {
-    Confirmation.requireConsent(MOVE, MOVE::describe, () -> "y", out);
+    Confirmation.requireConsent(MOVE, TARGET, MOVE::describe, () -> "y", out);
 
     assertEquals(
         """
@@ -33,7 +35,7 @@ class ConfirmationTest {
           constraints changed
         Effects
           web MOVES from a to b
-        Clients will notice this. Go on? [y/N]\
+        Clients of cluster web (prod) will notice this. Go on? [y/N]\
         """
             + " ",
         screen.toString());
@@ -45,13 +47,14 @@ class ConfirmationTest {
   void anyOtherAnswerCancels(@Nullable String answer) {
     assertThrows(
         InvalidInputException.class,
-        () -> Confirmation.requireConsent(MOVE, MOVE::describe, () -> answer, out));
+        () -> Confirmation.requireConsent(MOVE, TARGET, MOVE::describe, () -> answer, out));
   }
 
   @Test
   void asksNothingIfNothingIsInterrupted() throws Exception {
     Confirmation.requireConsent(
         new ApplyPreview(null, List.of("heartbeat changed"), List.of(), false),
+        TARGET,
         () -> "",
         () -> "n",
         out);
@@ -64,7 +67,7 @@ class ConfirmationTest {
     InvalidInputException refusal =
         assertThrows(
             InvalidInputException.class,
-            () -> Confirmation.requireConsent(MOVE, MOVE::describe, null, out));
+            () -> Confirmation.requireConsent(MOVE, TARGET, MOVE::describe, null, out));
 
     assertTrue(String.valueOf(refusal.getMessage()).endsWith("add --yes to do it"));
     assertEquals(MOVE.describe(), screen.toString().strip());

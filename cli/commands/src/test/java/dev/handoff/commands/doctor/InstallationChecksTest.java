@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.handoff.commands.doctor.Check.Outcome;
-import dev.handoff.commands.installation.Deployment;
+import dev.handoff.commands.installation.AwsDeployment;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -19,8 +19,8 @@ import software.amazon.awssdk.services.lambda.model.GetFunctionConfigurationResp
 /** Tests the table, function, topic and clock checks with possible AWS responses. */
 final class InstallationChecksTest {
 
-  private static final Deployment PROD =
-      new Deployment(
+  private static final AwsDeployment PROD =
+      new AwsDeployment(
           "eu-central-1",
           "123456789012",
           "prod",

@@ -19,7 +19,6 @@ import dev.handoff.events.Cause;
 import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.JournalEntry;
 import dev.handoff.events.OperatorCommand;
-import dev.handoff.events.spec.Lifetime;
 import dev.handoff.ui.client.ClusterClient;
 import dev.handoff.ui.client.ClusterClientException;
 import dev.handoff.ui.dashboard.SampleViews;
@@ -37,6 +36,8 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class DrillTest {
 
@@ -80,54 +81,23 @@ class DrillTest {
         "bans from other nodes stay");
   }
 
-  @Test
-  void restoresManualMoveWithRemainingLifetime() throws Exception {
-    cluster.constraints =
-        List.of(
-            RuntimeConstraint.withoutRequester(
-                "web", "a", Kind.PREFER, SampleViews.NOON.plus(Duration.ofMinutes(20))));
-    Exercise exercise = drill.prepare("web", null);
-    ClusterEvent.OwnerChanged there = drill.move(exercise, WITHIN);
-    time.pause(Duration.ofMinutes(5));
-    drill.moveBack(exercise, there, WITHIN);
+  @ParameterizedTest
+  @CsvSource({"PREFER, a", "PREFER, b", "MOVE, b", "AWAY, a"})
+  void refusesWhileAManualMoveExists(Kind kind, String node) {
+    cluster.constraints = List.of(RuntimeConstraint.withoutRequester("web", node, kind, null));
 
-    assertEquals(
-        new OperatorCommand.Move("web", "a", Lifetime.of(Duration.ofMinutes(15)), true, false),
-        cluster.commands.getLast());
+    refused("remove that first with 'handoff clear web " + node + "'");
   }
 
   @Test
-  void restoresPermanentManualMove() throws Exception {
-    cluster.constraints =
-        List.of(RuntimeConstraint.withoutRequester("web", "a", Kind.PREFER, null));
-    Exercise exercise = drill.prepare("web", null);
-    drill.moveBack(exercise, drill.move(exercise, WITHIN), WITHIN);
-
-    assertEquals(
-        new OperatorCommand.Move("web", "a", Lifetime.FOREVER, true, false),
-        cluster.commands.getLast());
-  }
-
-  @Test
-  void doesNotRestoreExpiredManualMove() throws Exception {
+  void anExpiredManualMoveIsNoObstacle() throws Exception {
     cluster.constraints =
         List.of(
             RuntimeConstraint.withoutRequester(
                 "web", "a", Kind.PREFER, SampleViews.NOON.plus(Duration.ofMinutes(1))));
-    Exercise exercise = drill.prepare("web", null);
-    ClusterEvent.OwnerChanged there = drill.move(exercise, WITHIN);
     time.pause(Duration.ofMinutes(1));
-    drill.moveBack(exercise, there, WITHIN);
 
-    assertEquals(new OperatorCommand.Clear("web", "a"), cluster.commands.getLast());
-  }
-
-  @Test
-  void refusesIfManuallyMovedToAnotherNode() {
-    cluster.constraints =
-        List.of(RuntimeConstraint.withoutRequester("web", "b", Kind.PREFER, null));
-
-    refused("it was manually moved to b ('handoff clear web b' undoes that)");
+    assertEquals("b", drill.prepare("web", null).to());
   }
 
   @Test

@@ -1,7 +1,6 @@
 package dev.handoff.commands.installation;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -39,20 +38,14 @@ final class OciDeploymentTest {
   void readsTheOutputItselfAndWhatTerraformPrints() throws Exception {
     String printed = "{\"deployment\": {\"type\": [\"object\", {}], \"value\": %s}}";
 
-    assertEquals(PROD, Deployments.parseOci(JSON));
-    assertEquals(PROD, Deployments.parseOci(printed.formatted(JSON)));
-    assertTrue(Deployments.isOnOci(printed.formatted(JSON)));
-  }
-
-  @Test
-  void defaultsToAws() throws Exception {
-    assertFalse(Deployments.isOnOci(JSON.replace("\"cloud\": \"oci\",", "")));
-    assertFalse(Deployments.isOnOci(JSON.replace("\"oci\"", "[]")));
+    assertEquals(PROD, OciDeployment.parse(JSON));
+    assertEquals(PROD, OciDeployment.parse(printed.formatted(JSON)));
+    assertEquals(PROD, Deployment.parse(printed.formatted(JSON)));
   }
 
   @Test
   void needsNoTopic() throws Exception {
-    assertEquals("", Deployments.parseOci(JSON.replace("topic", "subject")).topic());
+    assertEquals("", OciDeployment.parse(JSON.replace("topic", "subject")).topic());
   }
 
   @ParameterizedTest
@@ -75,19 +68,18 @@ final class OciDeploymentTest {
   void saysWhatIsWrong(String good, String bad, String why) {
     String json = JSON.replace(good, bad);
 
-    Deployment.MalformedDeploymentException refused =
-        assertThrows(
-            Deployment.MalformedDeploymentException.class, () -> Deployments.parseOci(json));
+    MalformedDeploymentException refused =
+        assertThrows(MalformedDeploymentException.class, () -> OciDeployment.parse(json));
 
     assertTrue(String.valueOf(refused.getMessage()).contains(why), refused::getMessage);
   }
 
   @Test
   void missingMemberReportsExpectedFormat() {
-    Deployment.MalformedDeploymentException refused =
+    MalformedDeploymentException refused =
         assertThrows(
-            Deployment.MalformedDeploymentException.class,
-            () -> Deployments.parseOci(JSON.replace("namespace", "ns")));
+            MalformedDeploymentException.class,
+            () -> OciDeployment.parse(JSON.replace("namespace", "ns")));
 
     assertEquals(
         "'namespace' is missing or not a string; a deployment on Oracle Cloud is a JSON object with"
@@ -98,10 +90,10 @@ final class OciDeploymentTest {
 
   @Test
   void invalidJsonReportsLineAndColumn() {
-    Deployment.MalformedDeploymentException refused =
+    MalformedDeploymentException refused =
         assertThrows(
-            Deployment.MalformedDeploymentException.class,
-            () -> Deployments.isOnOci("{\"cloud\": \"oci\",\n x}"));
+            MalformedDeploymentException.class,
+            () -> Deployment.parse("{\"cloud\": \"oci\",\n x}"));
 
     assertTrue(
         String.valueOf(refused.getMessage()).contains("line 2 column 4"), refused::getMessage);

@@ -39,7 +39,14 @@ public final class LabClient implements ClusterClient {
   public String operate(OperatorCommand command) throws ClusterClientException {
     String by = System.getProperty("user.name");
     String request = Json.write(new OperatorEndpoint.CommandRequest(by, command));
-    return parseResponse(sendRequest("POST", "/operator", request), String.class);
+    try {
+      return parseResponse(sendRequest("POST", "/operator", request), String.class);
+    } catch (ClusterClientException e) {
+      throw e.isRefused()
+          ? e
+          : new ClusterClientException(
+              String.valueOf(e.getMessage()), ClusterClientException.Kind.OUTCOME_UNKNOWN);
+    }
   }
 
   @Override

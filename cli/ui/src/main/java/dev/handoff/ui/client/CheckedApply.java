@@ -167,6 +167,10 @@ public record CheckedApply(
    */
   private String restorePreviousSpec(
       PreviousState previous, ClusterRecord refusedRecord, String refusedText) {
+    if (previous.record().isAppliedFrom(refusedText)) {
+      return NOT_RESTORED_MESSAGE.formatted(
+          "this spec was already stored before this command ran, and Handoff keeps no earlier one");
+    }
     if (nodesRefusingSpec(previous.record()).containsAll(nodesRefusingSpec(refusedRecord))) {
       return NOT_RESTORED_MESSAGE.formatted("the nodes refused it too");
     }
@@ -176,7 +180,10 @@ public record CheckedApply(
           new OperatorCommand.Apply(
               spec, previous.text(), previous.record().agreed(), Digest.of(refusedText)));
     } catch (ClusterClientException e) {
-      return NOT_RESTORED_MESSAGE.formatted(e.getMessage());
+      return e.kind() == Kind.OUTCOME_UNKNOWN
+          ? "It is not known whether the former spec was restored: %s. 'handoff spec' shows the live spec; if it is the refused one, apply one that all nodes accept."
+              .formatted(e.getMessage())
+          : NOT_RESTORED_MESSAGE.formatted(e.getMessage());
     }
     try {
       // Wait until the nodes have accepted the restored spec. Otherwise, if a pipeline applies

@@ -13,11 +13,14 @@ import java.util.Optional;
 /** Access to one cluster, in a running lab or an installation. */
 public interface ClusterClient extends AutoCloseable {
 
+  /** The most journal entries that {@link #history} returns. */
+  int MAX_HISTORY = 1_000;
+
   /**
    * Runs a command and returns the controller's reply.
    *
    * @throws ClusterClientException if the command is invalid, or the controller refuses it or
-   *     cannot be reached
+   *     cannot be reached. Its kind is {@code OUTCOME_UNKNOWN} if the command may have taken effect
    */
   String operate(OperatorCommand command) throws ClusterClientException;
 
@@ -65,7 +68,8 @@ public interface ClusterClient extends AutoCloseable {
   /**
    * Returns the newest journal entries, oldest first.
    *
-   * @param limit the maximum number of entries, which is clamped to the range 1 to 1,000
+   * @param limit the maximum number of entries, which is clamped to the range 1 to {@link
+   *     #MAX_HISTORY}
    * @throws ClusterClientException if the cluster is not found, or its journal cannot be read
    */
   List<JournalEntry> history(int limit) throws ClusterClientException;
@@ -103,6 +107,16 @@ public interface ClusterClient extends AutoCloseable {
 
   /** Returns the cluster's location for display, such as {@code a lab on this machine}. */
   String describeLocation();
+
+  /**
+   * Returns the cluster's name and location, so that the operator can check what a command is about
+   * to change.
+   *
+   * @throws ClusterClientException if the cluster's name cannot be determined
+   */
+  default String describeTarget() throws ClusterClientException {
+    return "cluster %s (%s)".formatted(record().spec().cluster(), describeLocation());
+  }
 
   @Override
   void close();

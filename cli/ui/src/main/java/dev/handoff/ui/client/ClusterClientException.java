@@ -17,7 +17,9 @@ public final class ClusterClientException extends Exception implements IExitCode
      */
     REFUSED,
     /** The controller could not be reached, or was temporarily unable to handle the request. */
-    UNREACHABLE
+    UNREACHABLE,
+    /** A command was sent, but it is not known whether it took effect. */
+    OUTCOME_UNKNOWN
   }
 
   /** Creates the exception. */
@@ -44,7 +46,7 @@ public final class ClusterClientException extends Exception implements IExitCode
     return switch (kind) {
       case INPUT -> ExitCode.BAD_INPUT;
       case REFUSED -> ExitCode.FAILED;
-      case UNREACHABLE -> ExitCode.UNREACHABLE;
+      case UNREACHABLE, OUTCOME_UNKNOWN -> ExitCode.UNREACHABLE;
     };
   }
 

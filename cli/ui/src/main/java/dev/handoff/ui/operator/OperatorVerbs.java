@@ -365,21 +365,38 @@ public final class OperatorVerbs {
 
     @Override
     public OperatorCommand command(Path directory) throws InvalidInputException {
-      DeletionPolicy policy =
-          switch (addresses) {
-            case "keep" -> new DeletionPolicy.Keep();
-            case "release" -> new DeletionPolicy.Release();
-            default ->
-                throw new InvalidInputException(
-                    ("--addresses must be keep or release, not '%s'; to leave the addresses on a"
-                            + " particular node, first run 'handoff move GROUP NODE' for each group")
-                        .formatted(addresses));
-          };
       if (!yes) {
-        throw new InvalidInputException(
-            "destroy deletes the cluster (%s); add --yes to do it".formatted(policy.describe()));
+        throw requestConfirmation("the cluster");
       }
-      return new OperatorCommand.Destroy(policy);
+      return new OperatorCommand.Destroy(parsePolicy());
+    }
+
+    /** Returns whether the operator passed {@code --yes}. */
+    public boolean isConfirmed() {
+      return yes;
+    }
+
+    /**
+     * Returns the error that asks for {@code --yes}.
+     *
+     * @param target the cluster that would be destroyed
+     * @throws InvalidInputException if {@code --addresses} is invalid
+     */
+    public InvalidInputException requestConfirmation(String target) throws InvalidInputException {
+      return new InvalidInputException(
+          "destroy deletes %s: %s; add --yes to do it".formatted(target, parsePolicy().describe()));
+    }
+
+    private DeletionPolicy parsePolicy() throws InvalidInputException {
+      return switch (addresses) {
+        case "keep" -> new DeletionPolicy.Keep();
+        case "release" -> new DeletionPolicy.Release();
+        default ->
+            throw new InvalidInputException(
+                ("--addresses must be keep or release, not '%s'; to leave the addresses on a"
+                        + " particular node, first run 'handoff move GROUP NODE' for each group")
+                    .formatted(addresses));
+      };
     }
   }
 

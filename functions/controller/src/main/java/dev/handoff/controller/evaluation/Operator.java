@@ -53,9 +53,9 @@ public final class Operator {
   }
 
   /**
-   * Executes one command, which is safe to repeat. An accepted command is written to the journal
-   * with its caller. A refused command changes nothing and is not journaled, because a script that
-   * retries would flood the cluster's history.
+   * Executes one command. An accepted command is written to the journal with its caller. A refused
+   * command changes nothing and is not journaled, because a script that retries would flood the
+   * cluster's history.
    *
    * @param caller the caller, or null if unknown
    */
@@ -118,7 +118,7 @@ public final class Operator {
                 String text,
                 List<String> agreed,
                 String replaces))
-        || replaces != null) {
+        || (replaces != null && !replaces.equals(OperatorCommand.Apply.NO_SPEC))) {
       return new Reply.Refused("there is no cluster '" + cluster + "'; apply a spec first");
     }
     if (!spec.cluster().equals(cluster)) {

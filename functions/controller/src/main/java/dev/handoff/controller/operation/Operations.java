@@ -150,9 +150,9 @@ public final class Operations {
     }
     return switch (command) {
       case OperatorCommand.Apply apply
-          when apply.replaces() != null
-              && (!apply.replaces().equals(record.textDigest()) || record.deletion() != null) ->
-          new Refused("the cluster was changed in the meantime; 'handoff spec' shows its spec");
+          when apply.replaces() != null && !apply.replaces().equals(record.specFingerprint()) ->
+          new Refused(
+              "this spec was not applied, because the cluster was changed in the meantime; 'handoff spec' shows its spec");
       case OperatorCommand.Apply apply ->
           recordSpecText(
               recordConsentToStopCopies(

@@ -7,6 +7,7 @@ import dev.handoff.events.Incident;
 import dev.handoff.events.IncidentSubject;
 import dev.handoff.events.JournalEntry;
 import dev.handoff.events.Notice;
+import dev.handoff.events.OperatorCommand;
 import dev.handoff.events.Orders;
 import dev.handoff.events.WarningDefinition.Trait;
 import dev.handoff.events.link.LinkPeer;
@@ -267,6 +268,22 @@ public record ClusterRecord(
    */
   public boolean isAppliedFrom(String text) {
     return Digest.of(text).equals(textDigest);
+  }
+
+  /**
+   * Returns a text that changes when another spec is applied, and when the cluster is destroyed.
+   * For a live cluster, it is the {@link Digest} of the spec's source text, if there is one.
+   *
+   * @see OperatorCommand.Apply#replaces
+   */
+  public String specFingerprint() {
+    if (isDestroyed()) {
+      return OperatorCommand.Apply.NO_SPEC;
+    }
+    if (deletion != null) {
+      return "being destroyed";
+    }
+    return textDigest != null ? textDigest : "number " + specNumber;
   }
 
   public ClusterRecord withMember(String name, PoolMember member) {

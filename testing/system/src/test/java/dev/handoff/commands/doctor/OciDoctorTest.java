@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.handoff.commands.doctor.Check.Outcome;
-import dev.handoff.commands.installation.Deployments;
+import dev.handoff.commands.installation.OciDeployment;
 import dev.handoff.commands.installation.OciInstallation;
 import dev.handoff.config.SpecReader;
 import dev.handoff.config.SpecResult;
@@ -278,7 +278,7 @@ final class OciDoctorTest {
                 oci.endpoint(),
                 topic.isEmpty() ? "" : ", \"topic\": \"" + topic + "\"");
     return new OciInstallation(
-        Deployments.parseOci(deployment),
+        OciDeployment.parse(deployment),
         caller.credentials(),
         Map.of("HANDOFF_OCI_ENDPOINT", oci.endpoint().toString()),
         new SystemTime());

@@ -3,9 +3,9 @@ package dev.handoff.tools.acceptance;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.handoff.commands.installation.Deployments;
 import dev.handoff.commands.installation.InstallationClient;
 import dev.handoff.commands.installation.OciAccess;
+import dev.handoff.commands.installation.OciDeployment;
 import dev.handoff.commands.installation.OciInstallation;
 import dev.handoff.dispatch.SystemTime;
 import dev.handoff.events.spec.ClusterSpec;
@@ -62,7 +62,7 @@ final class FailoverOnOracleIT {
             "HANDOFF_OCI_ENDPOINT", site.oci.endpoint().toString());
     installation =
         new OciInstallation(
-            Deployments.parseOci(site.deployment()),
+            OciDeployment.parse(site.deployment()),
             OciAccess.loadCredentials(environment),
             environment,
             new SystemTime());

@@ -1,8 +1,8 @@
 package dev.handoff.tools.acceptance.aws;
 
 import dev.handoff.commands.installation.AwsAccess;
+import dev.handoff.commands.installation.AwsDeployment;
 import dev.handoff.commands.installation.AwsInstallation;
-import dev.handoff.commands.installation.Deployment;
 import dev.handoff.commands.installation.InstallationClient;
 import dev.handoff.commands.installation.NoCredentialsException;
 import dev.handoff.controller.port.Time;
@@ -65,7 +65,7 @@ public final class AwsTestbed implements Testbed {
    */
   public static Testbed open(Outputs outputs, Map<String, String> environment)
       throws InvalidInputException, ClusterClientException {
-    Deployment deployment = outputs.deployment(Deployment::parse);
+    AwsDeployment deployment = outputs.deployment(AwsDeployment::parse);
     outputs.requireDisposable(deployment.tables());
     ClusterSpec spec = outputs.spec();
     String publicIp = outputs.publicIp();
@@ -122,7 +122,7 @@ public final class AwsTestbed implements Testbed {
 
   @Override
   public String site() {
-    Deployment deployment = installation.deployment();
+    AwsDeployment deployment = installation.deployment();
     return "%s on AWS, account %s, region %s"
         .formatted(deployment.tables(), deployment.account(), deployment.region());
   }

@@ -1,6 +1,7 @@
 package dev.handoff.tools.acceptance.command;
 
-import dev.handoff.commands.installation.Deployments;
+import dev.handoff.commands.installation.Deployment;
+import dev.handoff.commands.installation.OciDeployment;
 import dev.handoff.dispatch.SystemTime;
 import dev.handoff.events.json.Json;
 import dev.handoff.tools.acceptance.AcceptancePage;
@@ -61,7 +62,7 @@ public final class AcceptanceCommand extends BaseCommand {
   public Integer call() throws InvalidInputException, ClusterClientException {
     Outputs outputs = Outputs.read(file);
     try (Testbed testbed =
-        outputs.deployment(Deployments::isOnOci)
+        outputs.deployment(Deployment::parse) instanceof OciDeployment
             ? OciTestbed.open(outputs, environment)
             : AwsTestbed.open(outputs, environment)) {
       createFolder();

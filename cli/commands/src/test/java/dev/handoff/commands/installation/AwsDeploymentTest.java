@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-final class DeploymentTest {
+final class AwsDeploymentTest {
 
   private static final String ARN = "arn:aws:lambda:eu-central-1:123456789012:function:prod:live";
 
@@ -19,8 +19,8 @@ final class DeploymentTest {
       """
           .formatted(ARN);
 
-  private static final Deployment PROD =
-      new Deployment(
+  private static final AwsDeployment PROD =
+      new AwsDeployment(
           "eu-central-1",
           "123456789012",
           "prod",
@@ -29,7 +29,13 @@ final class DeploymentTest {
 
   @Test
   void readsTheOutputItself() throws Exception {
+    assertEquals(PROD, AwsDeployment.parse(JSON));
+  }
+
+  @Test
+  void theCloudDefaultsToAws() throws Exception {
     assertEquals(PROD, Deployment.parse(JSON));
+    assertEquals(PROD, Deployment.parse(JSON.replace("{", "{\"cloud\": [], ")));
   }
 
   @Test
@@ -41,7 +47,7 @@ final class DeploymentTest {
         """
             .formatted(JSON);
 
-    assertEquals(PROD, Deployment.parse(printed));
+    assertEquals(PROD, AwsDeployment.parse(printed));
   }
 
   @Test
@@ -50,12 +56,12 @@ final class DeploymentTest {
         "{\"deployment\": {\"type\": \"string\", \"value\": \"%s\"}}"
             .formatted(JSON.replace("\"", "\\\"").replace("\n", " "));
 
-    assertEquals(PROD, Deployment.parse(printed));
+    assertEquals(PROD, AwsDeployment.parse(printed));
   }
 
   @Test
   void needsNoTopic() throws Exception {
-    assertEquals("", Deployment.parse(JSON.replace("topic", "subject")).topic());
+    assertEquals("", AwsDeployment.parse(JSON.replace("topic", "subject")).topic());
   }
 
   @Test
@@ -80,15 +86,15 @@ final class DeploymentTest {
   void saysWhatIsWrong(String good, String bad, String why) {
     String json = JSON.replace(good, bad);
 
-    Deployment.MalformedDeploymentException refused =
-        assertThrows(Deployment.MalformedDeploymentException.class, () -> Deployment.parse(json));
+    MalformedDeploymentException refused =
+        assertThrows(MalformedDeploymentException.class, () -> AwsDeployment.parse(json));
 
     assertTrue(String.valueOf(refused.getMessage()).contains(why), refused::getMessage);
   }
 
   @Test
   void rejectsNonObject() {
-    assertThrows(Deployment.MalformedDeploymentException.class, () -> Deployment.parse("[1]"));
-    assertThrows(Deployment.MalformedDeploymentException.class, () -> Deployment.parse(""));
+    assertThrows(MalformedDeploymentException.class, () -> AwsDeployment.parse("[1]"));
+    assertThrows(MalformedDeploymentException.class, () -> AwsDeployment.parse(""));
   }
 }

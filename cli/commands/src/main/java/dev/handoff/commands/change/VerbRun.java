@@ -1,0 +1,173 @@
+package dev.handoff.commands.change;
+
+import dev.handoff.commands.apply.Confirmation;
+import dev.handoff.commands.connection.TargetOptions;
+import dev.handoff.commands.connection.TargetOptions.NoControllerException;
+import dev.handoff.controller.port.Time;
+import dev.handoff.controller.record.ClusterRecord;
+import dev.handoff.events.OperatorCommand;
+import dev.handoff.events.spec.GroupSpec;
+import dev.handoff.ui.ExitCode;
+import dev.handoff.ui.InvalidInputException;
+import dev.handoff.ui.client.ClusterClient;
+import dev.handoff.ui.client.ClusterClientException;
+import dev.handoff.ui.operator.MoveOutcome;
+import dev.handoff.ui.operator.MoveProgress;
+import dev.handoff.ui.operator.NodeReadiness;
+import dev.handoff.ui.operator.OperatorVerb;
+import dev.handoff.ui.operator.OperatorVerbs;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine;
+
+/**
+ * Runs a command that sends a single request, such as {@code move} or {@code destroy}, and waits
+ * for its result.
+ *
+ * <p>Without a node, {@code move} and {@code ban} act on whichever node has the group, so a second
+ * run would act on the new owner. The advice after a lost reply therefore names a node.
+ */
+public final class VerbRun implements TrackedChange.Advice {
+
+  private final OperatorVerb verb;
+  private final TargetOptions connection;
+  private final CommandLine running;
+  private final Time time;
+
+  /** The node that a move or ban without a node stands for, or null if it is not known. */
+  private @Nullable String defaultNode;
+
+  /**
+   * Prepares the command.
+   *
+   * @param running the subcommand whose arguments were parsed into the verb and the connection
+   */
+  public VerbRun(OperatorVerb verb, TargetOptions connection, CommandLine running, Time time) {
+    this.verb = verb;
+    this.connection = connection;
+    this.running = running;
+    this.time = time;
+  }
+
+  /**
+   * Runs the command, and returns its exit code.
+   *
+   * @throws InvalidInputException if the arguments are invalid, or the target is ambiguous
+   * @throws NoControllerException if there is no controller
+   */
+  public int run() throws InvalidInputException, NoControllerException {
+    if (verb instanceof OperatorVerbs.Destroy destroy && !destroy.isConfirmed()) {
+      throw destroy.requestConfirmation(describeTargetIfKnown());
+    }
+    OperatorCommand command = verb.command(Path.of(""));
+    try (ClusterClient cluster = connection.openToChange()) {
+      return new TrackedChange(cluster, time, running, this)
+          .run(tracked -> {
+            sendAndWait(tracked, resolveDefaultNode(cluster, command));
+            // The wait for readiness retries failed reads by itself, until its own timeout.
+            awaitReadiness(cluster, command);
+            return ExitCode.DONE;
+          });
+    }
+  }
+
+  private String describeTargetIfKnown() throws InvalidInputException {
+    try (ClusterClient cluster = connection.openToChange()) {
+      return cluster.describeTarget();
+    } catch (NoControllerException | ClusterClientException e) {
+      // The run with --yes reports this error.
+      return "the cluster";
+    }
+  }
+
+  /**
+   * Looks up the node that a move or ban without a node stands for, and returns the command to
+   * send. A ban is sent with that node. A move is sent unchanged, so that the controller still
+   * chooses the target.
+   */
+  private OperatorCommand resolveDefaultNode(ClusterClient cluster, OperatorCommand command) {
+    try {
+      if (command instanceof OperatorCommand.Ban ban && ban.node() == null) {
+        ClusterRecord record = cluster.record();
+        defaultNode =
+            findGroup(record, ban.group()).map(group -> record.group(group).owner()).orElse(null);
+        return new OperatorCommand.Ban(ban.group(), defaultNode, ban.lifetime(), ban.agreed());
+      }
+      if (command instanceof OperatorCommand.Move move && move.node() == null) {
+        defaultNode = findOnlyTarget(cluster, move.group());
+      }
+    } catch (ClusterClientException _) {
+      // Send the command anyway. The controller may reach a store that this machine cannot read.
+    }
+    return command;
+  }
+
+  /** Returns the only node to which the group can move, or null if there are none or several. */
+  private static @Nullable String findOnlyTarget(ClusterClient cluster, String groupOrResource)
+      throws ClusterClientException {
+    ClusterRecord record = cluster.record();
+    String name = findGroup(record, groupOrResource).orElse("");
+    // Use the overview, because it does not wait for the cloud to locate the addresses.
+    List<String> candidates =
+        cluster.forCluster(record.spec().cluster()).overview().stream()
+            .flatMap(view -> view.groups().stream())
+            .filter(group -> group.name().equals(name))
+            .flatMap(group -> group.switchoverCandidates().stream())
+            .toList();
+    return candidates.size() == 1 ? candidates.getFirst() : null;
+  }
+
+  private static Optional<String> findGroup(ClusterRecord record, String groupOrResource) {
+    return record.spec().groupOf(groupOrResource).map(GroupSpec::name);
+  }
+
+  private void sendAndWait(ClusterClient cluster, OperatorCommand given)
+      throws InvalidInputException, ClusterClientException {
+    OperatorCommand command =
+        given.lacksConsent() ? Confirmation.obtainConsent(cluster, given, running.getOut()) : given;
+    if (command instanceof OperatorCommand.Destroy) {
+      print("destroying " + cluster.describeTarget());
+    }
+    var progress = new MoveProgress(cluster, command, running.getErr()::println);
+    print(progress.sendCommand());
+    progress.await(time, MoveOutcome.NO_LIMIT).forEach(this::print);
+  }
+
+  private void awaitReadiness(ClusterClient cluster, OperatorCommand command)
+      throws ClusterClientException {
+    Duration timeout = verb.readinessTimeout().orElse(null);
+    if (timeout != null && command instanceof OperatorCommand.Online(String node)) {
+      new NodeReadiness(cluster, node, time).await(timeout);
+      print(node + " is ready for each group that it may have");
+    }
+  }
+
+  private void print(String line) {
+    running.getOut().println(line);
+    running.getOut().flush();
+  }
+
+  @Override
+  public String afterLostReply(OperatorCommand request) {
+    CommandText text = new CommandText(running);
+    if (defaultNode != null) {
+      return "To make sure, run it with its node: " + text.repeat(defaultNode);
+    }
+    boolean actsOnTheOwner =
+        (request instanceof OperatorCommand.Move move && move.node() == null)
+            || (request instanceof OperatorCommand.Ban ban && ban.node() == null);
+    return actsOnTheOwner
+        ? "Repeat it only with a node, because the group may have moved. To see where it is, run: "
+            + text.forSameTarget("status")
+        : "To make sure, run: " + text.repeat();
+  }
+
+  @Override
+  public String afterAcceptance(OperatorCommand request) {
+    return "the controller has accepted '%s', and carries it out by itself. To see the result, run: %s"
+        .formatted(request.describe(), new CommandText(running).forSameTarget("status"));
+  }
+}
