@@ -7,6 +7,7 @@ import dev.handoff.ui.BaseCommand;
 import dev.handoff.ui.ExitCode;
 import dev.handoff.ui.InvalidInputException;
 import dev.handoff.ui.client.ClusterClient;
+import dev.handoff.ui.client.ClusterClientException;
 import dev.handoff.ui.dashboard.DashboardServer;
 import java.io.IOException;
 import java.util.concurrent.CountDownLatch;
@@ -43,7 +44,11 @@ public final class DashboardCommand extends BaseCommand {
 
   @Override
   public Integer call() throws NoControllerException, InvalidInputException {
-    try (DashboardServer server = startServer(connection.openAll(), port)) {
+    ClusterClient client = connection.openAll();
+    try (DashboardServer server = startServer(client, port)) {
+      if (connection.cluster() != null) {
+        warnIfUnreadable(client);
+      }
       out().println(server.address());
       out().flush();
       new CountDownLatch(1).await(); // Keep serving the dashboard until the process is stopped.
@@ -53,6 +58,17 @@ public final class DashboardCommand extends BaseCommand {
       Thread.currentThread().interrupt();
     }
     return ExitCode.DONE;
+  }
+
+  /**
+   * Reports a mistyped cluster. The dashboard still runs, because the cluster may yet be created.
+   */
+  private void warnIfUnreadable(ClusterClient client) {
+    try {
+      client.record();
+    } catch (ClusterClientException e) {
+      err().println("warning: " + e.getMessage());
+    }
   }
 
   /**

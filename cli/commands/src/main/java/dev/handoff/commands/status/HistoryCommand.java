@@ -1,5 +1,7 @@
 package dev.handoff.commands.status;
 
+import static dev.handoff.ui.client.ClusterClient.MAX_HISTORY;
+
 import dev.handoff.commands.connection.TargetOptions;
 import dev.handoff.commands.connection.TargetOptions.NoControllerException;
 import dev.handoff.config.Suggestion;
@@ -12,7 +14,6 @@ import dev.handoff.ui.InvalidInputException;
 import dev.handoff.ui.TerminalOptions;
 import dev.handoff.ui.client.ClusterClient;
 import dev.handoff.ui.client.ClusterClientException;
-import dev.handoff.ui.status.ClusterView.GroupView;
 import dev.handoff.ui.status.HistoryText;
 import dev.handoff.ui.status.JournalFilter;
 import dev.handoff.ui.text.JsonLine;
@@ -37,8 +38,6 @@ import picocli.CommandLine.Option;
     },
     footer = "handoff history --group web --since 12h")
 public final class HistoryCommand extends BaseCommand {
-
-  private static final int MAX_ENTRIES = 1_000;
 
   @Mixin private final TargetOptions connection;
 
@@ -99,14 +98,17 @@ public final class HistoryCommand extends BaseCommand {
     List<JournalEntry> shown;
     try (ClusterClient controller = connection.open()) {
       JournalFilter filter = buildJournalFilter(controller, now);
-      List<JournalEntry> found = controller.history(filter.isEmpty() ? limit : MAX_ENTRIES);
+      // Read one entry more than is shown, to learn whether any are left out.
+      int toRead = filter.isEmpty() ? Math.min(limit, MAX_HISTORY - 1) + 1 : MAX_HISTORY;
+      List<JournalEntry> found = controller.history(toRead);
+      checkClusterExists(controller, found);
       List<JournalEntry> matching = found.stream().filter(filter::matches).toList();
       shown = matching.subList(Math.max(0, matching.size() - limit), matching.size());
-      boolean searchWasTruncated =
-          !filter.isEmpty() && found.size() >= MAX_ENTRIES && shown.size() < limit;
-      if (searchWasTruncated
+      if (shown.size() < matching.size()) {
+        err().println("older entries are left out; --limit shows up to " + MAX_HISTORY);
+      } else if (found.size() >= MAX_HISTORY
           && (filter.since() == null || found.getFirst().at().isAfter(filter.since()))) {
-        err().println("only the newest " + MAX_ENTRIES + " entries were searched");
+        err().println("only the newest " + MAX_HISTORY + " entries were searched");
       }
     }
     if (json) {
@@ -116,6 +118,24 @@ public final class HistoryCommand extends BaseCommand {
           .forEach(out()::println);
     }
     return ExitCode.DONE;
+  }
+
+  /**
+   * Fails if there is neither a cluster nor a journal. Warns if only the journal is left, as after
+   * {@code destroy}.
+   */
+  private void checkClusterExists(ClusterClient controller, List<JournalEntry> journal)
+      throws ClusterClientException {
+    try {
+      controller.record();
+    } catch (ClusterClientException e) {
+      if (journal.isEmpty()) {
+        throw e;
+      }
+      if (e.isRefused()) {
+        err().println("this cluster does not exist any more; only its journal is left");
+      }
+    }
   }
 
   private JournalFilter buildJournalFilter(ClusterClient controller, Instant now)
@@ -148,9 +168,14 @@ public final class HistoryCommand extends BaseCommand {
       return Set.of();
     }
     Set<String> names = new HashSet<>(Set.of(group));
-    for (GroupView view : controller.status().groups()) {
-      if (view.name().equals(group)) {
-        names.addAll(view.resources());
+    try {
+      controller.record().spec().group(group).stream()
+          .flatMap(spec -> spec.resources().stream())
+          .forEach(resource -> names.add(resource.name()));
+    } catch (ClusterClientException e) {
+      // The journal of a destroyed cluster can still be searched for the group's own name.
+      if (!e.isRefused()) {
+        throw e;
       }
     }
     return names;
