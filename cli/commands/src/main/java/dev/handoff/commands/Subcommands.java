@@ -141,7 +141,7 @@ public final class Subcommands {
         new Entry(InitCommand.class, () -> new InitCommand(new UserAccounts(environment))),
         new Entry(
             EnrollCommand.class,
-            () -> new EnrollCommand(new UserAccounts(environment), environment)),
+            () -> new EnrollCommand(new UserAccounts(environment), installations, environment)),
         new Entry(ImportCommand.class, () -> new ImportCommand()));
   }
 

@@ -102,8 +102,10 @@ final class EnrollOnAwsTest {
     Files.writeString(
         folder.resolve("deployment.json"),
         """
-        {"region": "%s", "version": "1.0", "attachment": "%s", "beacons": {"auto": "# Node."},
-         "launch": {"installation": "shop", "userData": "", "packageCheck": "%s", "profiles": []}}
+        {"region": "%1$s", "account": "123456789012", "tables": "shop",
+         "function": "arn:aws:lambda:%1$s:123456789012:function:shop:live",
+         "version": "1.0", "attachment": "%2$s", "beacons": {"auto": "# Node."},
+         "launch": {"installation": "shop", "userData": "", "packageCheck": "%3$s", "profiles": []}}
         """
             .formatted(REGION.id(), pool, CHECK));
     return members(pool);
@@ -123,10 +125,11 @@ final class EnrollOnAwsTest {
         .toList();
   }
 
-  private int enroll(String option) {
+  private int enroll(String option) throws IOException {
     EnrollCommand command =
         new EnrollCommand(
             (_, _, _) -> new Ec2Inventory(REGION, _ -> account.endpoint, DynamoDbLocalServer.TEST),
+            new SimulatedAccount(folder.resolve("account")),
             environment);
     return new CommandLine(command)
         .setOut(new PrintWriter(output))

@@ -93,6 +93,12 @@ class EnrollScriptTest {
 
   @Test
   @Order(2)
+  void inspectionNamesTheClusterOfTheNode() throws Exception {
+    assertTrue(inspect().contains("\ncluster=web\n"));
+  }
+
+  @Test
+  @Order(2)
   void samePackageAndConfigurationRestartNothing() throws Exception {
     long before = beacon.pid();
 

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.gson.Gson;
+import dev.handoff.commands.SimulatedAccount;
 import dev.handoff.commands.account.Ec2Inventory;
 import dev.handoff.commands.enroll.EnrollCommand;
 import dev.handoff.packages.format.DebPackage;
@@ -183,6 +184,12 @@ final class OlderGlibcTest {
                 Map.of(
                     "region",
                     "eu-west-1",
+                    "account",
+                    "123456789012",
+                    "tables",
+                    "shop",
+                    "function",
+                    "arn:aws:lambda:eu-west-1:123456789012:function:shop:live",
                     "version",
                     "1.0",
                     "beacons",
@@ -198,6 +205,7 @@ final class OlderGlibcTest {
             (_, _, _) ->
                 new Ec2Inventory(
                     Region.EU_WEST_1, _ -> nowhere, AnonymousCredentialsProvider.create()),
+            new SimulatedAccount(folder.resolve("account")),
             Map.of());
     StringWriter output = new StringWriter();
     int code =

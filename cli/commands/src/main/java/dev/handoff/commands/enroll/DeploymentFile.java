@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * The part of deployment.json that is needed to enroll the nodes. The file is written by the
  * Terraform that {@code handoff init} generates, or by {@link StackEnrollment} for a SAM stack.
  *
+ * @param cluster the cluster that the nodes join
  * @param version the Handoff version of the deployed function and Terraform modules
  * @param attachment the instance profile or security group that {@code CloudAccount.attach} gives
  *     each node, or null if none is needed
@@ -24,6 +25,7 @@ import org.jspecify.annotations.Nullable;
  * @param memberNeeds the launch settings for pool members, or null if the cluster has no pool
  */
 record DeploymentFile(
+    String cluster,
     CloudName cloud,
     String region,
     String version,
@@ -72,7 +74,13 @@ record DeploymentFile(
     }
     CloudName cloud = "oci".equals(fields.cloud) ? CloudName.oci : CloudName.aws;
     return new DeploymentFile(
-        cloud, fields.region, fields.version, fields.attachment, fields.beacons, fields.launch);
+        cluster,
+        cloud,
+        fields.region,
+        fields.version,
+        fields.attachment,
+        fields.beacons,
+        fields.launch);
   }
 
   MemberNeeds requireMemberNeeds() throws IOException {

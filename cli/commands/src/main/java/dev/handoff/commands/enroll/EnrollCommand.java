@@ -1,10 +1,18 @@
 package dev.handoff.commands.enroll;
 
 import dev.handoff.commands.account.CloudAccount;
+import dev.handoff.commands.connection.Disagreement;
+import dev.handoff.commands.connection.Installations;
+import dev.handoff.commands.connection.TargetOptions.NoControllerException;
+import dev.handoff.commands.connection.TargetVariable;
+import dev.handoff.commands.installation.DeployedStack;
+import dev.handoff.commands.installation.DeploymentSource;
+import dev.handoff.commands.installation.Installation;
 import dev.handoff.commands.pool.PoolSetup.Member;
 import dev.handoff.commands.stack.SamConfig;
 import dev.handoff.config.SpecReader;
 import dev.handoff.config.SpecResult;
+import dev.handoff.controller.port.ClusterStore.Reading;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.NodeSpec;
 import dev.handoff.events.text.PlainText;
@@ -16,11 +24,13 @@ import dev.handoff.ui.InvalidInputException;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.lang.module.ModuleDescriptor.Version;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -99,10 +109,9 @@ public final class EnrollCommand extends BaseCommand {
   @Option(
       names = "--remove",
       description =
-          "Uninstall the beacon. The command refuses to uninstall it from a node that"
-              + " still serves a group. If you name no node, the command also reverts the changes"
-              + " made by --launch-template. After 'handoff destroy', it also reverts the changes"
-              + " that it made for a SAM stack.")
+          "Uninstall the beacon. The command changes no node if one of them still serves a group."
+              + " If you name no node, you must run 'handoff destroy' first. The command then"
+              + " also reverts the changes that it made for --launch-template or a SAM stack.")
   private boolean remove;
 
   @Option(
@@ -125,26 +134,34 @@ public final class EnrollCommand extends BaseCommand {
   @Option(
       names = {"-C", "--directory"},
       paramLabel = "DIR",
-      description = "The directory that 'handoff init' wrote. Default: the current directory.")
+      description =
+          "The directory that 'handoff init' wrote. Default: the current directory. This option overrides HANDOFF_STACK and HANDOFF_DEPLOYMENT.")
   private Path directory = Path.of("");
 
   private final CloudAccount.Opener accounts;
+  private final Installations installations;
   private final Map<String, String> environment;
   private final String cliVersion;
 
   /** Creates the command. The environment's variables are passed to ssh and the AWS CLI. */
-  public EnrollCommand(CloudAccount.Opener accounts, Map<String, String> environment) {
-    this(accounts, environment, Artifacts.version());
+  public EnrollCommand(
+      CloudAccount.Opener accounts, Installations installations, Map<String, String> environment) {
+    this(accounts, installations, environment, Artifacts.version());
   }
 
-  EnrollCommand(CloudAccount.Opener accounts, Map<String, String> environment, String cliVersion) {
+  EnrollCommand(
+      CloudAccount.Opener accounts,
+      Installations installations,
+      Map<String, String> environment,
+      String cliVersion) {
     this.cliVersion = cliVersion;
     this.accounts = accounts;
+    this.installations = installations;
     this.environment = Map.copyOf(environment);
   }
 
   @Override
-  public Integer call() throws InvalidInputException, IOException {
+  public Integer call() throws InvalidInputException, IOException, NoControllerException {
     if (launchTemplate && remove) {
       throw new InvalidInputException(
           "--launch-template cannot be combined with --remove. To undo it, run 'handoff enroll --remove' without it.");
@@ -159,10 +176,15 @@ public final class EnrollCommand extends BaseCommand {
       throw new InvalidInputException(
           "--launch-template checks only members of a pool. Name their instance IDs, or no node.");
     }
-    if (SamConfig.existsIn(directory)) {
-      return enrollInStack(declaredSpec, SamConfig.read(directory, environment));
-    }
+    return SamConfig.existsIn(directory)
+        ? enrollInStack(declaredSpec, SamConfig.read(directory, environment))
+        : enrollByDeploymentFile(declaredSpec);
+  }
+
+  private int enrollByDeploymentFile(ClusterSpec declaredSpec)
+      throws InvalidInputException, IOException, NoControllerException {
     DeploymentFile deployment = readDeploymentFile(declaredSpec);
+    checkTarget(DeploymentSource.read(deploymentPath()), declaredSpec);
     try (CloudAccount account = accounts.open(deployment.cloud(), deployment.region(), "")) {
       PoolEnrollment pools =
           new PoolEnrollment(declaredSpec, deployment, account, this::printProgress);
@@ -180,15 +202,32 @@ public final class EnrollCommand extends BaseCommand {
   }
 
   private int enrollInStack(ClusterSpec spec, SamConfig sam)
-      throws InvalidInputException, IOException {
+      throws InvalidInputException, IOException, NoControllerException {
     if (launchTemplate) {
       throw new InvalidInputException("--launch-template is for pools, which need Terraform");
     }
     try (CloudAccount account =
         accounts.open(CloudName.aws, sam.region().isEmpty() ? null : sam.region(), "")) {
-      var stack =
-          new StackEnrollment(
-              spec, account.stackSetup().readStack(sam.stack()), account, this::printProgress);
+      boolean wasEnrolled = Files.exists(deploymentPath());
+      DeployedStack deployed;
+      try {
+        deployed = account.stackSetup().readStack(sam.stack());
+      } catch (IOException e) {
+        if (!remove || nodes.isEmpty() || !wasEnrolled) {
+          throw e;
+        }
+        // A named node can lose its beacon even after 'sam delete'.
+        printWithNodePrefix(err(), sam.stack(), "not changed, because it cannot be read");
+        return enrollByDeploymentFile(spec);
+      }
+      // Check the existing file before it is rewritten. With the credentials of another account,
+      // the same name could have led to another stack.
+      checkTarget(
+          wasEnrolled
+              ? DeploymentSource.read(deploymentPath())
+              : new DeploymentSource(SamConfig.FILE, deployed.deployment(), null),
+          spec);
+      var stack = new StackEnrollment(spec, deployed, account, this::printProgress);
       if (!remove) {
         stack.requireCompatibleSpec();
       }
@@ -216,7 +255,54 @@ public final class EnrollCommand extends BaseCommand {
 
   private DeploymentFile readDeploymentFile(ClusterSpec spec)
       throws InvalidInputException, IOException {
-    return DeploymentFile.read(directory.resolve(DeploymentFile.NAME), spec.cluster());
+    return DeploymentFile.read(deploymentPath(), spec.cluster());
+  }
+
+  private Path deploymentPath() {
+    return directory.resolve(DeploymentFile.NAME);
+  }
+
+  /**
+   * Refuses if the environment or the credentials point to another installation than the directory
+   * does, or if the command would remove all beacons of a cluster that still exists.
+   */
+  private void checkTarget(DeploymentSource source, ClusterSpec spec)
+      throws InvalidInputException, IOException, NoControllerException {
+    if (!command.commandLine().getParseResult().hasMatchedOption("--directory")) {
+      for (TargetVariable variable : TargetVariable.listSetIn(environment)) {
+        DeploymentSource other = variable.read(installations, null);
+        String remedy = "Unset %s, or confirm this directory with -C .".formatted(variable.name());
+        refuseIfPresent(Disagreement.ofInstallations(other, source, remedy));
+      }
+    }
+    try (Installation installation = installations.open(source.deployment())) {
+      refuseIfPresent(Disagreement.ofAccounts(source, installation, "-C DIR"));
+      if (remove && nodes.isEmpty()) {
+        requireDestroyed(installation, spec.cluster());
+      }
+    }
+  }
+
+  private static void refuseIfPresent(Optional<Disagreement> disagreement)
+      throws InvalidInputException {
+    if (disagreement.isPresent()) {
+      throw disagreement.get().toRefusal();
+    }
+  }
+
+  private static void requireDestroyed(Installation installation, String cluster)
+      throws InvalidInputException, IOException {
+    Reading reading = installation.store().read(cluster);
+    if (reading instanceof Reading.Unreadable unreadable) {
+      throw new IOException(
+          "nothing was changed: it is not known whether cluster %s still exists (%s). If you have destroyed it, name its nodes: handoff enroll --remove NODE..."
+              .formatted(cluster, unreadable.detail()));
+    }
+    if (reading instanceof Reading.Found found && found.record().deletion() == null) {
+      throw new InvalidInputException(
+          "nothing was changed: cluster %s (%s) still exists, and cannot fail over without its beacons. Run 'handoff destroy' first, or name the node that you want to remove."
+              .formatted(cluster, installation.describeLocation()));
+    }
   }
 
   private Rollout createRollout(

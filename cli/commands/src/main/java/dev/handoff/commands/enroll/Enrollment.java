@@ -151,8 +151,14 @@ record Enrollment(
     report.accept(output.substring(output.lastIndexOf('\n') + 1));
   }
 
-  void remove() throws IOException {
+  /** Checks that the login reaches the right node, and that the node serves no group. */
+  void checkRemovable() throws IOException {
     readFactsAndVerifyIdentity(false);
+    runScriptFunction("await_drained");
+  }
+
+  /** Removes the beacon from a node that has passed {@link #checkRemovable}. */
+  void remove() throws IOException {
     runScriptFunction("remove_beacon");
     if (deployment.attachment() != null) {
       account.detach(node, deployment.attachment());
@@ -165,8 +171,9 @@ record Enrollment(
 
   /**
    * Inspects the node, and returns facts about it as {@code name=value} lines. Throws if the login
-   * reaches a different machine than expected. Otherwise, a stale entry in the SSH configuration
-   * could cause another cluster's node to be reconfigured.
+   * reaches a different machine than expected, or a node of another cluster or installation.
+   * Otherwise, a stale entry in the SSH configuration or a copied spec could take a node away from
+   * a live cluster.
    *
    * @param failIfConfigEdited whether to throw also if beacon.yaml was edited manually
    */
@@ -180,6 +187,12 @@ record Enrollment(
     if (instance.matches("(i-|ocid1\\.instance\\.).*") && !instance.equals(node.instance())) {
       throw new IOException(
           "this login leads to %s, but the node is %s".formatted(instance, node.instance()));
+    }
+    String cluster = parseFactValue(facts, "cluster");
+    if (!cluster.isEmpty() && !cluster.equals(deployment.cluster())) {
+      throw new IOException(
+          "it is a node of the cluster '%s', and this directory is for '%s'. A second service on the same nodes is a second group in the cluster.yaml of '%1$s'. To move the node, first run 'handoff enroll --remove NODE' in that cluster's directory."
+              .formatted(cluster, deployment.cluster()));
     }
     String heading = parseFactValue(facts, "heading");
     if (!heading.isEmpty() && !configuration.startsWith(heading + "\n")) {

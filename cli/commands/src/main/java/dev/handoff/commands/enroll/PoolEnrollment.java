@@ -74,13 +74,6 @@ record PoolEnrollment(
    */
   void restoreLaunches() throws InvalidInputException, IOException {
     for (PoolSpec pool : spec.pools()) {
-      if (isInAppliedSpec(pool)) {
-        throw new InvalidInputException(
-            "the cluster still uses %s. Run 'handoff destroy' first; nothing was changed."
-                .formatted(pool.autoScalingGroup()));
-      }
-    }
-    for (PoolSpec pool : spec.pools()) {
       String group = pool.autoScalingGroup();
       account
           .poolSetup()

@@ -15,6 +15,9 @@ import java.util.function.BiConsumer;
  */
 record Rollout(List<Enrollment> nodes, BiConsumer<String, String> reportError) {
 
+  private static final String NOT_CHANGED =
+      "not changed, because another node failed. To go on without it, name the nodes.";
+
   interface Step {
     void run() throws IOException;
   }
@@ -34,9 +37,7 @@ record Rollout(List<Enrollment> nodes, BiConsumer<String, String> reportError) {
     // Change no node unless all nodes passed the inspection, because the node that failed may be
     // the only backup.
     if (pending.size() < nodes.size()) {
-      reportSkippedNodes(
-          pending,
-          "not changed, because another node failed. To go on without it, name the nodes.");
+      reportSkippedNodes(pending, NOT_CHANGED);
       return false;
     }
     if (!stageAndVerifyPackages(pending)) {
@@ -89,10 +90,16 @@ record Rollout(List<Enrollment> nodes, BiConsumer<String, String> reportError) {
   }
 
   /**
-   * Removes the beacon from every node, and returns whether all removals succeeded. It is safe to
-   * continue after a failure, because a node that still serves a group refuses the removal.
+   * Checks all nodes, and then removes the beacon from each. Returns whether all removals
+   * succeeded.
    */
   boolean remove() {
+    List<Enrollment> removable =
+        nodes.stream().filter(node -> tryStep(node, node::checkRemovable)).toList();
+    if (removable.size() < nodes.size()) {
+      removable.forEach(node -> reportError.accept(node.node().name(), NOT_CHANGED));
+      return false;
+    }
     boolean allRemoved = true;
     for (Enrollment node : nodes) {
       allRemoved &= tryStep(node, node::remove);

@@ -1,7 +1,7 @@
 #!/bin/sh
 # Performs the steps of 'handoff enroll' on a node. Run this script as root, and pass it the name of
 # a function and that function's arguments. The functions are inspect, download_dependencies,
-# set_edits_aside, start_beacon and remove_beacon.
+# set_edits_aside, start_beacon, await_drained and remove_beacon.
 # 'handoff enroll' passes no arguments, and appends the function call to the script instead.
 set -eu
 PATH=$PATH:/usr/sbin:/sbin
@@ -55,6 +55,11 @@ has_stored_heartbeat() {
   handoff-beacon metrics 2>/dev/null | grep -q '^handoff_heartbeats_acknowledged_total [1-9]'
 }
 
+# Prints the cluster that beacon.yaml names, or nothing if there is no such file.
+configured_cluster() {
+  tr -d "\"'" 2>/dev/null <"$config" | sed -n 's/^cluster *: *\([A-Za-z0-9-]*\).*/\1/p' | head -n 1
+}
+
 # Prints facts about this node as name=value lines.
 # Optional argument: the new content of beacon.yaml. If it is given, the function fails if writing
 # that content would overwrite a manual edit.
@@ -67,6 +72,7 @@ inspect() {
   echo "groups=$(active_groups)"
   echo "instance=$(cat /var/lib/cloud/data/instance-id 2>/dev/null)"
   echo "heading=$(grep -s -m 1 . "$config")"
+  echo "cluster=$(configured_cluster)"
   [ $# = 0 ] || refuse_edits "$1"
 }
 
@@ -228,9 +234,9 @@ Going back has failed too, so this node cannot take over: $undone"
   fi
 }
 
-remove_beacon() {
-  # Wait until the node serves no group, because removing the beacon stops the node's services. The
-  # beacon learns of a recent 'handoff standby' or 'handoff destroy' only with its next heartbeat.
+# Waits until the node serves no group, and fails if it still does after a few seconds. The beacon
+# learns of a recent 'handoff standby' or 'handoff destroy' only with its next heartbeat.
+await_drained() {
   tries=0
   while [ "$(active_groups)" -gt 0 ]; do
     tries=$((tries + 1))
@@ -238,6 +244,12 @@ remove_beacon() {
       fail "it still serves a group. Run 'handoff standby' for this node, or 'handoff destroy', first."
     sleep 1
   done
+}
+
+remove_beacon() {
+  # Check again, because removing the beacon stops the node's services, and a failover may have
+  # brought a group here since all nodes were checked.
+  await_drained
   if command -v handoff-beacon >/dev/null; then
     case $(format) in
       deb) quietly apt_get purge handoff-beacon ;;

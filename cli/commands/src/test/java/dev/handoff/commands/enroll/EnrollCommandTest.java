@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.handoff.commands.SimulatedAccount;
 import dev.handoff.commands.account.Ec2Inventory;
 import dev.handoff.ui.ExitCode;
 import java.io.IOException;
@@ -12,9 +13,10 @@ import java.io.StringWriter;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -28,13 +30,14 @@ import software.amazon.awssdk.regions.Region;
  * Tests the order of a rollout with a fake ssh. EnrollScriptTest runs the steps on a booted
  * machine, and FirstUseIT enrolls a real pair.
  */
+@SuppressWarnings("NullAway.Init") // set before each test
 final class EnrollCommandTest {
 
   /** Notes each step with its host, and answers with a script that sees $host and $step. */
   private static final String SSH =
       """
       host=$4
-      step=$(grep -oE "^'(inspect|download_dependencies|start_beacon|remove_beacon)'" | tr -d "'")
+      step=$(grep -oE "^'(inspect|download_dependencies|start_beacon|await_drained|remove_beacon)'" | tr -d "'")
       echo "$host ${step:-copy}" >>"${0%/*}/calls"
       echo format=deb; echo machine=x86_64
       """;
@@ -48,11 +51,14 @@ final class EnrollCommandTest {
 
   @TempDir private Path folder = Path.of("");
   private final StringWriter output = new StringWriter();
+  private String cluster = "web";
   private String deployed = "web";
   private String commandVersion = "1.0";
+  private SimulatedAccount account;
 
   @BeforeEach
   void hasAPackage() throws IOException {
+    account = new SimulatedAccount(folder.resolve("account"));
     Files.writeString(folder.resolve("handoff-beacon_1.0_amd64.deb"), "abc");
   }
 
@@ -62,6 +68,7 @@ final class EnrollCommandTest {
       value = {
         "echo instance=i-9|b: failed: this login leads to i-9, but the node is i-2",
         "echo 'heading=# Node b of another.'|is for another node or installation",
+        "echo cluster=api|it is a node of the cluster 'api', and this directory is for 'web'",
         "echo 'no route to host' >&2; exit 255|handoff enroll b=USER@HOST"
       })
   void changesNoNodeIfOneDoesNotFit(String answer, String message) throws IOException {
@@ -137,10 +144,71 @@ final class EnrollCommandTest {
   }
 
   @Test
-  void removalGoesOnAfterANodeHasFailed() throws IOException {
-    assertEquals(ExitCode.FAILED, enroll("[ $host = b ]", "--remove"));
+  void removesNoBeaconIfOneNodeStillServes() throws IOException {
+    assertEquals(
+        ExitCode.FAILED, enroll("[ $host.$step != b.await_drained ]", "--remove", "a", "b"));
 
-    assertEquals(List.of("a inspect", "b inspect", "b remove_beacon"), calls());
+    assertEquals(List.of("a inspect", "a await_drained", "b inspect", "b await_drained"), calls());
+    assertTrue(output.toString().contains("a: not changed"), output::toString);
+  }
+
+  @Test
+  void removesNoBeaconOfAnotherCluster() throws IOException {
+    assertEquals(ExitCode.FAILED, enroll("echo cluster=api", "--remove", "a"));
+
+    assertEquals(List.of("a inspect"), calls());
+  }
+
+  @Test
+  void removalGoesOnAfterACheckedNodeHasFailed() throws IOException {
+    assertEquals(ExitCode.FAILED, enroll("[ $host.$step != a.remove_beacon ]", "--remove"));
+
+    assertEquals("b remove_beacon", calls().getLast());
+  }
+
+  @Test
+  void removalOfAllNodesIsRefusedWhileTheClusterExists() throws IOException {
+    cluster = deployed = "shop";
+
+    enroll("", "--remove");
+
+    assertTrue(output.toString().contains("Run 'handoff destroy' first"), output::toString);
+    assertFalse(Files.exists(folder.resolve("calls")));
+  }
+
+  @Test
+  void withoutTheStoreOnlyNamedNodesAreRemoved() throws IOException {
+    account.failStoreFor(Duration.ofDays(1));
+
+    enroll("", "--remove");
+    assertTrue(output.toString().contains("name its nodes"), output::toString);
+    assertFalse(Files.exists(folder.resolve("calls")));
+
+    assertEquals(ExitCode.DONE, enroll("", "--remove", "b"), output::toString);
+  }
+
+  @Test
+  void logsInNowhereWithTheCredentialsOfAnotherAccount() throws IOException {
+    account.foreignAccount = Optional.of("999999999999");
+
+    enroll("");
+
+    assertTrue(output.toString().contains("for account 999999999999"), output::toString);
+    assertFalse(Files.exists(folder.resolve("calls")));
+  }
+
+  @Test
+  void onlyTheDirectoryOptionOverridesAVariableThatNamesAnotherInstallation() throws IOException {
+    account.environment.put("HANDOFF_STACK", "staging");
+    assertEquals(ExitCode.DONE, enroll(UP_TO_DATE), output::toString);
+
+    // A test cannot change the current directory, so it changes the option's default.
+    new CommandLine(newCommand())
+        .setDefaultValueProvider(arg -> arg.paramLabel().equals("DIR") ? folder.toString() : null)
+        .setErr(new PrintWriter(output))
+        .execute();
+
+    assertTrue(output.toString().contains("Unset HANDOFF_STACK"), output::toString);
   }
 
   @Test
@@ -173,6 +241,16 @@ final class EnrollCommandTest {
     assertFalse(Files.exists(folder.resolve("calls")));
   }
 
+  private EnrollCommand newCommand() {
+    URI nowhere = URI.create("http://127.0.0.1:1");
+    return new EnrollCommand(
+        (_, _, _) ->
+            new Ec2Inventory(Region.EU_WEST_1, _ -> nowhere, AnonymousCredentialsProvider.create()),
+        account,
+        account.environment,
+        commandVersion);
+  }
+
   private List<String> calls() throws IOException {
     return Files.readAllLines(folder.resolve("calls"));
   }
@@ -181,29 +259,23 @@ final class EnrollCommandTest {
     Files.writeString(
         folder.resolve("cluster.yaml"),
         """
-        cluster: web
+        cluster: %s
         nodes: {a: {instance: i-1, interface: eni-1}, b: {instance: i-2, interface: eni-2}}
         groups: {web: {resources: {ip: {type: elastic-ip, allocation: eipalloc-1}}}}
-        """);
+        """
+            .formatted(cluster));
     Files.writeString(
         folder.resolve("deployment.json"),
         """
-        {"region": "eu-west-1", "version": "1.0", "enrolls": "%s",
+        {"region": "eu-west-1", "account": "123456789012", "tables": "prod", "enrolls": "%s",
+         "function": "arn:aws:lambda:eu-west-1:123456789012:function:f", "version": "1.0",
          "beacons": {"a": "# Node a.", "b": "# Node b."}}
         """
             .formatted(deployed));
     Path ssh = Files.writeString(folder.resolve("ssh"), SSH + answer);
-    URI nowhere = URI.create("http://127.0.0.1:1");
-    EnrollCommand command =
-        new EnrollCommand(
-            (_, _, _) ->
-                new Ec2Inventory(
-                    Region.EU_WEST_1, _ -> nowhere, AnonymousCredentialsProvider.create()),
-            Map.of(),
-            commandVersion);
     List<String> arguments = new ArrayList<>(List.of(options));
     arguments.addAll(List.of("--directory=" + folder, "--packages=" + folder, "--ssh=sh " + ssh));
-    return new CommandLine(command)
+    return new CommandLine(newCommand())
         .setOut(new PrintWriter(output))
         .setErr(new PrintWriter(output))
         .execute(arguments.toArray(String[]::new));

@@ -113,7 +113,9 @@ class FirstUseIT extends ProxyPairCase {
     assertEquals("lb2: first heartbeat stored\n", shell.type("handoff enroll lb2"));
     Program.Result refused = shell.attempt("handoff enroll --remove lb2 lb1");
     assertTrue(refused.output().contains("lb2: failed: it still serves"), refused::output);
+    assertTrue(refused.output().contains("lb1: not changed"), refused::output);
     assertEquals(process, machines.get("lb2").sh(beacon));
+    shell.type("handoff enroll --remove lb1");
 
     shell.type("aws s3 mb s3://packages");
     String output = shell.type("handoff enroll --ssm packages lb1");
