@@ -18,7 +18,7 @@ import java.util.stream.Collectors;
 
 /**
  * A directory that {@code handoff init} generated earlier, and to which another cluster is being
- * added. The directory's main.tf automatically finds each clusters/NAME/cluster.yaml, and writes a
+ * added. Terraform automatically finds each clusters/NAME/cluster.yaml, and writes a
  * deployment.json next to that file.
  *
  * @param tfvarsText the text of terraform.tfvars

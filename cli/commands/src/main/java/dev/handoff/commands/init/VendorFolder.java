@@ -139,7 +139,9 @@ record VendorFolder(Path home, Path project) {
 
   private void copyModules(CloudName cloud) throws IOException {
     String policies = cloud == CloudName.aws ? "policies" : "policies/oci";
-    for (String part : List.of("terraform/" + cloud, "terraform/" + cloud + "-node", policies)) {
+    String module = "terraform/" + cloud;
+    for (String part :
+        List.of(module, module + "-node", module + "-clusters", "terraform/project", policies)) {
       Path target = Files.createDirectories(vendorDirectory().resolve(part));
       try (var files =
           Files.newDirectoryStream(home.resolve("infra/" + part), "*.{tf,tftpl,sh,json,txt}")) {

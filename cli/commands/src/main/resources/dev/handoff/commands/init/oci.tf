@@ -94,42 +94,25 @@ module "handoff" {
   viewers    = var.viewers
   operators  = var.operators
   iam_delay  = var.iam_delay
-  fence      = local.fence
-  moves = setintersection(["private-ip", "public-ip", "route", "ipv6"], [
-    for resource in local.resources : strcontains(try(resource.address, ""), ":") ? "ipv6" : resource.type
-  ])
+  fence      = module.clusters.fence
+  moves      = module.clusters.moves
 
   instance_compartment_ids = [var.compartment_id]
-  network_compartment_ids  = setunion(var.network_compartment_ids, [data.oci_core_subnet.function.compartment_id])
+  network_compartment_ids  = module.clusters.network_compartment_ids
 }
 
-# A stream, a dynamic group, a policy and the configuration of the beacon for each node.
-module "node" {
-  source    = "./vendor/terraform/oci-node"
+# What the clusters need: a stream and a policy for each node, the peer link, the configuration of the beacons, and each
+# deployment.json.
+module "clusters" {
+  source    = "./vendor/terraform/oci-clusters"
   providers = { oci = oci, oci.home = oci.home }
-  for_each  = local.clusters
 
-  deployment = module.handoff.deployment
+  directory  = path.module
+  name       = var.name
   tenancy_id = var.tenancy_id
-  cluster    = each.key
-  nodes      = keys(each.value.nodes)
-  instances  = { for name, node in each.value.nodes : name => node.instance }
-  settings   = var.beacon_settings
+  subnet_id  = var.subnet_id
+  controller = module.handoff
 
-  link = each.value.linked ? {
-    compartment_id = data.oci_core_subnet.function.compartment_id
-    vcn_id         = data.oci_core_subnet.function.vcn_id
-    port           = each.value.link_port
-  } : null
-}
-
-data "oci_core_subnet" "function" {
-  subnet_id = var.subnet_id
-}
-
-locals {
-  # Terraform cannot add a security group to a VNIC that it does not manage. 'handoff enroll' does that.
-  attachments = { for name, node in module.node : name => node.link_security_group }
-
-  launches = {} # Only AWS has pools.
+  beacon_settings         = var.beacon_settings
+  network_compartment_ids = var.network_compartment_ids
 }

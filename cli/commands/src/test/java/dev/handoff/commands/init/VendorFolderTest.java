@@ -25,7 +25,7 @@ final class VendorFolderTest {
   @CsvSource({"., pool, true", "clusters/edge, pool, true", "clusters/edge, quickstart, false"})
   void anUpgradeAddsTheBeaconIfAnyClusterHasAPool(
       String directory, String example, boolean expected) throws Exception {
-    for (String part : List.of("terraform/aws", "terraform/aws-node", "policies")) {
+    for (String part : List.of("terraform/aws", "terraform/aws-node", "terraform/aws-clusters", "terraform/project", "policies")) {
       Files.createDirectories(home.resolve("infra").resolve(part));
     }
     Files.createFile(Files.createDirectory(home.resolve("artifacts")).resolve(PACKAGE));

@@ -91,7 +91,7 @@ class InitIT {
         assertTrue(
             removal.contains("aws_vpc_endpoint.dynamodb[") && removal.contains("prevent_destroy"),
             removal);
-        assertEquals(0, live.run("state", "rm", "aws_vpc_endpoint.dynamodb").code());
+        assertEquals(0, live.run("state", "rm", "module.clusters.aws_vpc_endpoint.dynamodb").code());
         assertEquals(0, live.run("plan", "-destroy", "-no-color").code());
       }
     }

@@ -9,6 +9,11 @@ mock_provider "oci" {
   source = "../infra/terraform/mocks/oci"
 }
 
+override_resource {
+  target = module.clusters.module.node.oci_core_network_security_group.link
+  values = { id = "ocid1.networksecuritygroup.oc1..link" }
+}
+
 variables {
   tenancy_id = "ocid1.tenancy.oc1..t"
   subnet_id  = "ocid1.subnet.oc1..s"
@@ -17,7 +22,7 @@ variables {
 
 run "route" {
   assert {
-    condition     = output.deployment.attachment == module.node["web"].link_security_group
+    condition     = output.deployment.attachment == "ocid1.networksecuritygroup.oc1..link"
     error_message = "handoff enroll must add the group of the link."
   }
 
@@ -32,7 +37,7 @@ run "route" {
   }
 
   assert {
-    condition     = join(",", keys(module.node["web"].beacons)) == "n,y"
+    condition     = join(",", keys(output.deployment.beacons)) == "n,y"
     error_message = "Terraform read the node names as booleans."
   }
 }
