@@ -50,10 +50,9 @@ record ExistingProject(Path directory, CloudName cloud, String tfvarsText) {
           "%s has no installation; run this in the directory that 'handoff init' wrote, or name it with --output"
               .formatted(directory.toAbsolutePath()));
     }
-    boolean oci = Files.isDirectory(directory.resolve(VendorFolder.NAME + "/terraform/oci"));
     ExistingProject project =
         new ExistingProject(
-            directory, oci ? CloudName.oci : CloudName.aws, Files.readString(tfvarsFile));
+            directory, new ProjectFiles(directory).readCloud(), Files.readString(tfvarsFile));
     if (Files.exists(project.clusterDirectory(cluster))
         || Files.readString(firstSpecFile).matches("(?ims).*^cluster: '?" + cluster + "'?\\s.*")) {
       throw new InvalidInputException(
@@ -63,7 +62,7 @@ record ExistingProject(Path directory, CloudName cloud, String tfvarsText) {
   }
 
   Path clusterDirectory(String cluster) {
-    return directory.resolve("clusters").resolve(cluster);
+    return directory.resolve(ProjectFiles.ADDED_CLUSTERS).resolve(cluster);
   }
 
   /**

@@ -157,7 +157,7 @@ public final class InitCommand implements Callable<Integer> {
     String message =
         missing.isEmpty()
             ? "vendor/ now has Handoff %s. %s".formatted(Artifacts.version(), next)
-            : String.join("\n", missing);
+            : String.join("\n", missing) + "\nvendor/ was not changed.";
     command.commandLine().getOut().append(message + "\n").flush();
     return missing.isEmpty() ? ExitCode.DONE : ExitCode.FAILED;
   }

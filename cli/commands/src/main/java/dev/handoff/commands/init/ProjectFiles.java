@@ -1,8 +1,10 @@
 package dev.handoff.commands.init;
 
 import dev.handoff.commands.stack.SamConfig;
+import dev.handoff.ui.CloudName;
 import dev.handoff.ui.InvalidInputException;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
@@ -10,10 +12,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
- * Writes the generated files into a project directory. It writes either all files or none, and
- * never overwrites an existing file.
+ * The user's files in a project directory. It writes either all generated files or none, and never
+ * overwrites an existing file.
  */
 record ProjectFiles(Path directory) {
 
@@ -21,6 +24,7 @@ record ProjectFiles(Path directory) {
   static final String MAIN = "main.tf";
   static final String BACKEND = "backend.tf";
   static final String VARIABLES = "terraform.tfvars";
+  static final String ADDED_CLUSTERS = "clusters";
 
   /**
    * Throws if the directory already contains Handoff or Terraform files. Otherwise, Terraform would
@@ -53,6 +57,33 @@ record ProjectFiles(Path directory) {
       }
     } catch (IOException e) {
       throw unwritableDirectoryError(e);
+    }
+  }
+
+  /**
+   * Returns the cloud whose modules the project's Terraform files call, or AWS for a SAM project.
+   * The content of vendor/ cannot tell, because it may be incomplete.
+   */
+  CloudName readCloud() throws IOException {
+    try (var files = Files.newDirectoryStream(directory, "[!.]*.tf")) {
+      for (Path file : files) {
+        if (Files.readString(file, StandardCharsets.ISO_8859_1)
+            .contains(VendorFolder.NAME + "/terraform/oci")) {
+          return CloudName.oci;
+        }
+      }
+    }
+    return CloudName.aws;
+  }
+
+  /** Returns the spec files that Terraform reads, beginning with that of the first cluster. */
+  List<Path> listSpecFiles() throws IOException {
+    Path added = directory.resolve(ADDED_CLUSTERS);
+    try (Stream<Path> folders = Files.isDirectory(added) ? Files.list(added) : Stream.empty()) {
+      return Stream.concat(Stream.of(directory), folders.sorted())
+          .map(folder -> folder.resolve(SPEC))
+          .filter(Files::exists)
+          .toList();
     }
   }
 

@@ -9,8 +9,11 @@ import dev.handoff.ui.Artifacts;
 import dev.handoff.ui.CloudName;
 import dev.handoff.ui.InvalidInputException;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
@@ -22,13 +25,22 @@ import java.util.stream.Stream;
  * that the project deploys, regardless of which CLI version is installed.
  *
  * @param home the root of Handoff's Git clone or installed package, from which the files are copied
+ * @param vendorDirectory where the copies are. It is the project's {@code vendor}, except while an
+ *     upgrade prepares the new copies
  */
-record VendorFolder(Path home, Path project) {
+record VendorFolder(Path home, Path project, Path vendorDirectory) {
 
   static final String NAME = "vendor";
 
   private static final String VERSION_FILE = "VERSION";
   private static final String LAMBDA_ZIP = "handoff-aws-lambda.zip";
+
+  /** The directory in which an upgrade prepares the new files, and to which it moves the old. */
+  private static final String STAGING = ".vendor-upgrade";
+
+  VendorFolder(Path home, Path project) {
+    this(home, project, project.resolve(NAME));
+  }
 
   /**
    * Throws if the Terraform modules that must be copied are missing. Call this early, so that the
@@ -42,50 +54,81 @@ record VendorFolder(Path home, Path project) {
   }
 
   /**
-   * Replaces the vendor directory with the files of this CLI's version. Returns notes for the user
-   * about artifacts that could not be copied because they have not been built.
+   * Replaces the vendor directory with the files of this CLI's version, either completely or not at
+   * all. The new files are written beside the old ones, and two renames then exchange them.
+   *
+   * @return a note for each artifact that has not been built. Unless the list is empty, nothing was
+   *     changed
+   * @throws InvalidInputException if the directory is no project, or a file cannot be copied
+   * @throws IOException if the project cannot be read, or the staging directory cannot be removed
    */
   List<String> upgrade() throws InvalidInputException, IOException {
-    if (!Files.exists(vendorDirectory().resolve(VERSION_FILE))) {
+    restoreAfterUnfinishedExchange();
+    if (!Files.exists(vendorDirectory.resolve(VERSION_FILE))) {
       throw new InvalidInputException(
           "%s has no vendor/ from 'handoff init'; run this in the directory that it wrote, or name it with --output"
               .formatted(project.toAbsolutePath()));
     }
-    CloudName cloud =
-        Files.isDirectory(vendorDirectory().resolve("terraform/oci"))
-            ? CloudName.oci
-            : CloudName.aws;
+    CloudName cloud = new ProjectFiles(project).readCloud();
     requireSourceModules(cloud);
     List<VendorBeacons.PackageKind> kinds = vendorBeacons().listExistingKinds();
     if (kinds.isEmpty() && anyClusterHasPool()) {
       kinds = VendorBeacons.kindsFor(Set.of());
     }
-    try (Stream<Path> old = Files.walk(vendorDirectory())) {
-      for (Path path : old.sorted(Comparator.reverseOrder()).toList()) {
+    deleteStagingDirectory();
+    try {
+      VendorFolder next = new VendorFolder(home, project, project.resolve(STAGING).resolve("new"));
+      List<String> missing = new ArrayList<>(next.copyFiles(cloud));
+      missing.addAll(next.vendorBeacons().copyPackages(kinds));
+      if (missing.isEmpty()) {
+        Files.move(vendorDirectory, replacedDirectory(), StandardCopyOption.ATOMIC_MOVE);
+        Files.move(next.vendorDirectory, vendorDirectory, StandardCopyOption.ATOMIC_MOVE);
+      }
+      return missing;
+    } catch (IOException e) {
+      throw new InvalidInputException(
+          "cannot copy the new files from %s to %s (%s), so vendor/ was not changed; correct that, and run the command again"
+              .formatted(home, project.toAbsolutePath(), e));
+    } finally {
+      restoreAfterUnfinishedExchange();
+      deleteStagingDirectory();
+    }
+  }
+
+  /** Moves the old files back if an upgrade has failed or was killed between its two renames. */
+  private void restoreAfterUnfinishedExchange() throws IOException {
+    if (!Files.exists(vendorDirectory) && Files.exists(replacedDirectory())) {
+      Files.move(replacedDirectory(), vendorDirectory, StandardCopyOption.ATOMIC_MOVE);
+    }
+  }
+
+  private Path replacedDirectory() {
+    return project.resolve(STAGING).resolve("old");
+  }
+
+  private void deleteStagingDirectory() throws IOException {
+    Path staging = project.resolve(STAGING);
+    if (!Files.exists(staging)) {
+      return;
+    }
+    try (Stream<Path> files = Files.walk(staging)) {
+      for (Path path : files.sorted(Comparator.reverseOrder()).toList()) {
         Files.delete(path);
       }
+    } catch (IOException | UncheckedIOException e) {
+      throw new IOException(
+          "cannot delete the temporary directory %s (%s); delete it, and run the command again"
+              .formatted(staging.toAbsolutePath(), e),
+          e);
     }
-    return Stream.concat(copyFiles(cloud).stream(), vendorBeacons().copyPackages(kinds).stream())
-        .toList();
   }
 
   private boolean anyClusterHasPool() throws IOException {
-    if (hasPool(project)) {
-      return true;
-    }
-    Path addedClusters = project.resolve("clusters");
-    if (!Files.isDirectory(addedClusters)) {
-      return false;
-    }
-    try (Stream<Path> directories = Files.list(addedClusters)) {
-      return directories.anyMatch(VendorFolder::hasPool);
-    }
-  }
-
-  private static boolean hasPool(Path clusterDirectory) {
-    return SpecReader.read(clusterDirectory.resolve(ProjectFiles.SPEC))
-            instanceof SpecResult.Valid valid
-        && !valid.spec().pools().isEmpty();
+    return new ProjectFiles(project)
+        .listSpecFiles().stream()
+            .anyMatch(file ->
+                SpecReader.read(file) instanceof SpecResult.Valid valid
+                    && !valid.spec().pools().isEmpty());
   }
 
   /**
@@ -103,7 +146,7 @@ record VendorFolder(Path home, Path project) {
   }
 
   private VendorBeacons vendorBeacons() {
-    return new VendorBeacons(home, vendorDirectory().resolve("beacon"));
+    return new VendorBeacons(home, vendorDirectory.resolve("beacon"));
   }
 
   /**
@@ -113,14 +156,14 @@ record VendorFolder(Path home, Path project) {
    */
   List<String> copyFiles(CloudName cloud) throws IOException {
     Files.writeString(
-        Files.createDirectories(vendorDirectory()).resolve(VERSION_FILE),
+        Files.createDirectories(vendorDirectory).resolve(VERSION_FILE),
         Artifacts.version() + "\n");
-    Files.writeString(vendorDirectory().resolve("enroll.sh"), NodeScript.text());
+    Files.writeString(vendorDirectory.resolve("enroll.sh"), NodeScript.text());
     if (SamConfig.existsIn(project)) {
       // Add the version as a stack output by appending it to the template. This works because
       // Outputs is the template's last section.
       Files.writeString(
-          vendorDirectory().resolve("template.yaml"),
+          vendorDirectory.resolve("template.yaml"),
           Files.readString(home.resolve("infra/sam/template.yaml"))
               + "  %s:\n    Description: The release whose beacons 'handoff enroll' installs\n    Value: \"%s\"\n"
                   .formatted(DeployedStack.VERSION_OUTPUT, Artifacts.version()));
@@ -132,7 +175,7 @@ record VendorFolder(Path home, Path project) {
         return List.of(
             "This clone has no Lambda zip. Build it with './mvnw package -DskipTests', and then run 'handoff init --upgrade'.");
       }
-      Files.copy(sourceLambdaZip(), vendorDirectory().resolve(LAMBDA_ZIP));
+      Files.copy(sourceLambdaZip(), vendorDirectory.resolve(LAMBDA_ZIP));
     }
     return List.of();
   }
@@ -142,7 +185,7 @@ record VendorFolder(Path home, Path project) {
     String module = "terraform/" + cloud;
     for (String part :
         List.of(module, module + "-node", module + "-clusters", "terraform/project", policies)) {
-      Path target = Files.createDirectories(vendorDirectory().resolve(part));
+      Path target = Files.createDirectories(vendorDirectory.resolve(part));
       try (var files =
           Files.newDirectoryStream(home.resolve("infra/" + part), "*.{tf,tftpl,sh,json,txt}")) {
         for (Path file : files) {
@@ -150,10 +193,6 @@ record VendorFolder(Path home, Path project) {
         }
       }
     }
-  }
-
-  private Path vendorDirectory() {
-    return project.resolve(NAME);
   }
 
   private Path sourceLambdaZip() {

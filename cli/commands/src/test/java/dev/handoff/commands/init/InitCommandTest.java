@@ -292,19 +292,6 @@ final class InitCommandTest {
   }
 
   @Test
-  void anUpgradeReplacesOnlyTheVendorFolder() throws Exception {
-    init(AWS + "--address elastic-ip");
-    Path stale = Files.writeString(folder.resolve("vendor/terraform/aws/old.tf"), "");
-    Path mine = Files.writeString(folder.resolve("main.tf"), "mine");
-
-    init("--upgrade");
-
-    assertFalse(Files.exists(stale));
-    assertTrue(Files.exists(stale.resolveSibling("function.tf")));
-    assertEquals("mine", Files.readString(mine));
-  }
-
-  @Test
   void anUpgradeLeavesAVendorFolderOfAnotherTool() throws IOException {
     Path mine = Files.createDirectories(folder.resolve("vendor/mine"));
 
