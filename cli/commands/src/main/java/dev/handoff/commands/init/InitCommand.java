@@ -23,6 +23,7 @@ import java.util.function.Supplier;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Spec;
 
 /** Writes the files that put existing instances under Handoff's control. */
@@ -84,6 +85,9 @@ public final class InitCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws InvalidInputException, IOException {
+    if (options.upgrade) {
+      return upgradeVendorFolder();
+    }
     Prompter prompter = new Prompter(terminal.get().orElse(null), command.commandLine().getOut());
     if (!options.addedCluster.isEmpty()) {
       ExistingProject project =
@@ -95,9 +99,6 @@ public final class InitCommand implements Callable<Integer> {
           prompter,
           project.variable("name"),
           lookup -> addCluster(project, prompter, lookup));
-    }
-    if (options.upgrade) {
-      return upgradeVendorFolder();
     }
     new ProjectFiles(options.output).requireUnusedDirectory();
     CloudName cloud =
@@ -145,6 +146,7 @@ public final class InitCommand implements Callable<Integer> {
   }
 
   private int upgradeVendorFolder() throws InvalidInputException, IOException {
+    rejectOptionsThatAnUpgradeIgnores();
     List<String> missing = new VendorFolder(home, options.output).upgrade();
     String next =
         SamConfig.existsIn(options.output)
@@ -160,6 +162,22 @@ public final class InitCommand implements Callable<Integer> {
             : String.join("\n", missing) + "\nvendor/ was not changed.";
     command.commandLine().getOut().append(message + "\n").flush();
     return missing.isEmpty() ? ExitCode.DONE : ExitCode.FAILED;
+  }
+
+  private void rejectOptionsThatAnUpgradeIgnores() throws InvalidInputException {
+    List<String> ignored =
+        command.commandLine().getParseResult().matchedOptionsSet().stream()
+            .filter(option -> !option.inherited())
+            .map(OptionSpec::longestName)
+            .filter(name -> !List.of("--upgrade", "--output", "--offline").contains(name))
+            .toList();
+    if (!ignored.isEmpty()) {
+      throw new InvalidInputException(
+          "--upgrade replaces only vendor/, and changes no setting; remove %s. To change a setting, edit cluster.yaml or %s."
+              .formatted(
+                  String.join(", ", ignored),
+                  SamConfig.existsIn(options.output) ? SamConfig.FILE : ProjectFiles.VARIABLES));
+    }
   }
 
   private Draft createSpecDraft(CloudName cloud, Prompter prompter, IdLookup lookup)

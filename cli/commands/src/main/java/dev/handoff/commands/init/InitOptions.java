@@ -195,7 +195,8 @@ final class InitOptions {
       names = "--upgrade",
       description =
           "Replace the vendor directory with the modules and the function of this Handoff"
-              + " version. Your other files do not change.")
+              + " version. Your other files do not change, so options that describe a cluster or"
+              + " an installation are refused.")
   boolean upgrade;
 
   @Option(
@@ -211,7 +212,6 @@ final class InitOptions {
   void inheritSettingsFrom(ExistingProject project) throws InvalidInputException {
     if (!(cloud + cluster + region + image + stateBucket + compartment).isEmpty()
         || !emails.isEmpty()
-        || upgrade
         || sam) {
       throw new InvalidInputException(
           "--add-cluster takes cloud, region, compartment, image, state and e-mail addresses from the installation, and is the cluster's name; remove the other option");

@@ -291,6 +291,21 @@ final class InitCommandTest {
     assertFalse(Files.exists(folder.resolve("clusters")));
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "--email ops@example.org, --email",
+    "'--node c,d --node e --sam', '--node, --sam'",
+    "--add-cluster api, --add-cluster"
+  })
+  void anUpgradeRefusesAnOptionThatItWouldIgnore(String options, String named) throws Exception {
+    init(AWS + "--address elastic-ip");
+
+    Exception error = assertThrows(InvalidInputException.class, () -> init("--upgrade " + options));
+
+    assertTrue(
+        String.valueOf(error.getMessage()).contains("remove " + named + "."), error::getMessage);
+  }
+
   @Test
   void anUpgradeLeavesAVendorFolderOfAnotherTool() throws IOException {
     Path mine = Files.createDirectories(folder.resolve("vendor/mine"));
