@@ -286,7 +286,7 @@ public final class InitCommand implements Callable<Integer> {
       texts.put(ProjectFiles.BACKEND, TerraformFiles.renderBackendTf(bucket, variables));
     }
     files.write(texts);
-    files.writeGitignore();
+    notes.addAll(files.extendGitignore());
     notes.addAll(new VendorFolder(home, options.output).copyFiles(cloud));
 
     notes.addAll(copyPackagesAndCollectNotes(cloud, draft, lookup));

@@ -8,6 +8,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -104,13 +105,29 @@ record ProjectFiles(Path directory) {
   }
 
   /**
-   * Writes a .gitignore that excludes Terraform's state and downloads, unless the directory already
-   * has a .gitignore.
+   * Appends the lines that exclude Terraform's state and downloads to .gitignore, unless it has
+   * them. Returns a note for the user if the file cannot be written, and otherwise an empty list.
    */
-  void writeGitignore() throws IOException {
+  List<String> extendGitignore() {
     Path file = directory.resolve(".gitignore");
-    if (!Files.exists(file, LinkOption.NOFOLLOW_LINKS)) {
-      Files.writeString(file, ".terraform/\n*.tfstate*\n");
+    List<String> missing = new ArrayList<>(List.of(".terraform/", "*.tfstate*"));
+    try {
+      String text = Files.exists(file) ? Files.readString(file, StandardCharsets.ISO_8859_1) : "";
+      missing.removeAll(text.lines().toList());
+      if (!missing.isEmpty()) {
+        String separator = text.isEmpty() || text.endsWith("\n") ? "" : "\n";
+        Files.writeString(
+            file,
+            separator + String.join("\n", missing) + "\n",
+            StandardOpenOption.CREATE,
+            StandardOpenOption.APPEND,
+            LinkOption.NOFOLLOW_LINKS); // Git does not read a .gitignore that is a link.
+      }
+      return List.of();
+    } catch (IOException _) {
+      return List.of(
+          ".gitignore is a link or cannot be written. Make sure that Git ignores %s, so that you do not commit Terraform's state and downloads."
+              .formatted(String.join(" and ", missing)));
     }
   }
 

@@ -38,6 +38,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -125,6 +126,34 @@ final class InitCommandTest {
 
     assertEquals(List.of(mine), files());
     assertEquals("mine", Files.readString(mine));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    ", .terraform/;*.tfstate*;",
+    "*.log, *.log;.terraform/;*.tfstate*;",
+    ".terraform/;, .terraform/;*.tfstate*;"
+  })
+  void gitignoreGetsTheLinesThatItLacks(@Nullable String before, String after) throws Exception {
+    Path file = folder.resolve(".gitignore");
+    if (before != null) {
+      Files.writeString(file, before.replace(';', '\n'));
+    }
+
+    init(AWS + "--address elastic-ip");
+
+    assertEquals(after.replace(';', '\n'), Files.readString(file));
+  }
+
+  @Test
+  void aGitignoreThatIsALinkIsLeftToTheUser() throws Exception {
+    Path shared = Files.createFile(folder.resolve("shared"));
+    Files.createSymbolicLink(folder.resolve(".gitignore"), shared);
+
+    init(AWS + "--address elastic-ip");
+
+    assertEquals("", Files.readString(shared));
+    assertTrue(printed().contains("Git ignores .terraform/ and *.tfstate*"), this::printed);
   }
 
   @Test
