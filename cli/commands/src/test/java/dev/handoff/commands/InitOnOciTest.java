@@ -172,17 +172,73 @@ final class InitOnOciTest {
   @Test
   void aFurtherClusterNamesOnlyTheCompartmentsThatTheInstallationLacks() {
     init("--address private-ip --ip 10.0.0.50");
-    instances.named("c", vcn.vnic(subnet, "10.0.0.21"));
-    instances.named("d", vcn.vnic(subnet, "10.0.0.22"));
-    String options = " --node c,d --service httpd --address private-ip --ip 10.0.0.51";
+    launchPair("c", "d", subnet, "10.0.0.2");
+    launchPair("e", "f", subnet, "10.0.0.3");
 
-    InitRun same = InitRun.of(environment(), folder, "--add-cluster api" + options);
+    InitRun same = addCluster("api --node c,d --address private-ip --ip 10.0.0.51");
     vcn.moveTo("ocid1.compartment.oc1..network");
-    InitRun other = InitRun.of(environment(), folder, "--add-cluster shop" + options);
+    InitRun other = addCluster("shop --node e,f --address private-ip --ip 10.0.0.52");
 
     same.assertPrints("cd ");
     assertFalse(same.output().contains("network_compartment_ids"), same::output);
     other.assertPrints("Add ocid1.compartment.oc1..network to network_compartment_ids");
+  }
+
+  @Test
+  void aFurtherClusterMayNotTakeTheNodesOfTheFirst() {
+    init("--address private-ip --ip 10.0.0.50");
+
+    InitRun run = addCluster("api --node a,b --address private-ip --ip 10.0.0.51");
+
+    assertNoClusterWasAdded(run, "the instance " + instance + " belongs to the cluster");
+    run.assertPrints("is a second group");
+  }
+
+  @Test
+  void aFurtherClusterMayNotTakeThePublicIpOfTheFirst() {
+    String id = vcn.reservedPublicIp("203.0.113.2", vcn.primaryIp(vnic));
+    init("--address public-ip");
+    launchPair("c", "d", subnet, "10.0.0.2");
+
+    assertNoClusterWasAdded(
+        addCluster("api --node c,d --address public-ip --ip 203.0.113.2 --private-ip 10.0.0.51"),
+        "the public IP " + id + " belongs to the cluster");
+  }
+
+  @Test
+  void aFurtherClusterMayNotTakeThePrivateIpThatCarriesAPublicIp() {
+    vcn.reservedPublicIp("203.0.113.2", vcn.primaryIp(vnic));
+    init("--address public-ip --private-ip 10.0.0.50");
+    launchPair("c", "d", subnet, "10.0.0.2");
+
+    assertNoClusterWasAdded(
+        addCluster("api --node c,d --address private-ip --ip 10.0.0.50"),
+        "the private IP 10.0.0.50 belongs to the cluster");
+  }
+
+  @Test
+  void aFurtherClusterMayHaveTheSamePrivateIpInAnotherSubnet() {
+    init("--address private-ip --ip 10.0.0.50");
+    launchPair("c", "d", vcn.subnet("10.0.0.", "fd01::"), "10.0.0.2");
+
+    InitRun run = addCluster("api --node c,d --address private-ip --ip 10.0.0.50");
+
+    assertEquals(ExitCode.DONE, run.code(), run::output);
+  }
+
+  private void launchPair(String first, String second, String subnetId, String ipPrefix) {
+    instances.named(first, vcn.vnic(subnetId, ipPrefix + "1"));
+    instances.named(second, vcn.vnic(subnetId, ipPrefix + "2"));
+  }
+
+  private InitRun addCluster(String options) {
+    return InitRun.of(environment(), folder, "--service httpd --add-cluster " + options);
+  }
+
+  private void assertNoClusterWasAdded(InitRun run, String reason) {
+    assertEquals(ExitCode.BAD_INPUT, run.code(), run::output);
+    run.assertPrints(reason);
+    assertFalse(Files.exists(folder.resolve("clusters")));
   }
 
   @Test

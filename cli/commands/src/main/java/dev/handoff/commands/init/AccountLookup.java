@@ -69,6 +69,23 @@ final class AccountLookup implements IdLookup {
   }
 
   @Override
+  public List<String> listMembers(PoolSpec pool) {
+    return instancesByPool.getOrDefault(pool.autoScalingGroup(), List.of());
+  }
+
+  @Override
+  public Set<String> findSubnets(ClusterSpec spec) throws IOException {
+    Set<String> subnets = new TreeSet<>();
+    account.readNetwork(spec).interfaces().values().forEach(nic -> subnets.add(nic.subnet()));
+    for (PoolSpec pool : spec.pools()) {
+      for (String member : listMembers(pool)) {
+        subnets.add(account.primaryInterface(member).subnetId());
+      }
+    }
+    return subnets;
+  }
+
+  @Override
   public Set<String> memberArchitectures(PoolSpec pool) throws IOException {
     Set<String> architectures = new TreeSet<>();
     account
@@ -214,7 +231,7 @@ final class AccountLookup implements IdLookup {
   }
 
   /**
-   * Throws if an address or a node's interface already belongs to another installation or cluster.
+   * Throws if an address or a node's interface already belongs to another installation.
    * The tag {@code handoff} can name only one installation. A second installation would overwrite
    * the tag, and so break the first installation's failovers.
    */
@@ -226,14 +243,7 @@ final class AccountLookup implements IdLookup {
             .toList();
     Map<String, String> installations = account.readInstallationTags(ids);
     for (String id : ids) {
-      if (installation.equals(installations.get(id))) {
-        // Allow clusters of the same installation to share a route table, because they can move
-        // different routes in it. They must not share a node or an address.
-        if (!id.startsWith("rtb-")) {
-          throw new InvalidInputException(
-              id + " belongs to another cluster of this installation; nothing was written");
-        }
-      } else if (installations.containsKey(id)) {
+      if (!installations.getOrDefault(id, installation).equals(installation)) {
         throw new InvalidInputException(
             ("%s belongs to the installation '%s', whose failovers would stop working; nothing was"
                     + " written\nAdd your group and nodes to the cluster.yaml of that installation, or run 'handoff init --add-cluster NAME' in its directory."

@@ -23,7 +23,7 @@ import java.util.stream.Collectors;
  *
  * @param tfvarsText the text of terraform.tfvars
  */
-record ExistingProject(Path directory, CloudName cloud, String tfvarsText) {
+record ExistingProject(Path directory, CloudName cloud, String tfvarsText, OtherClusters clusters) {
 
   private static final Pattern ROUTE_TABLES_VARIABLE =
       Pattern.compile("(?m)^dynamodb_route_tables\\s*=\\s*\\[([^]#]*)]");
@@ -33,8 +33,8 @@ record ExistingProject(Path directory, CloudName cloud, String tfvarsText) {
   /**
    * Reads the project in a directory, and checks that a cluster with the given name can be added.
    *
-   * @throws InvalidInputException if the directory has no Terraform installation, or if the
-   *     cluster's name is invalid or already in use
+   * @throws InvalidInputException if the directory has no Terraform installation, if one of its
+   *     specs is invalid, or if the cluster's name is invalid or already in use
    */
   static ExistingProject openToAddCluster(String cluster, Path directory)
       throws InvalidInputException, IOException {
@@ -50,11 +50,12 @@ record ExistingProject(Path directory, CloudName cloud, String tfvarsText) {
           "%s has no installation; run this in the directory that 'handoff init' wrote, or name it with --output"
               .formatted(directory.toAbsolutePath()));
     }
+    ProjectFiles files = new ProjectFiles(directory);
     ExistingProject project =
         new ExistingProject(
-            directory, new ProjectFiles(directory).readCloud(), Files.readString(tfvarsFile));
+            directory, files.readCloud(), Files.readString(tfvarsFile), OtherClusters.read(files));
     if (Files.exists(project.clusterDirectory(cluster))
-        || Files.readString(firstSpecFile).matches("(?ims).*^cluster: '?" + cluster + "'?\\s.*")) {
+        || project.clusters().hasClusterNamed(cluster)) {
       throw new InvalidInputException(
           "this installation already has a cluster '%s'; choose another name".formatted(cluster));
     }

@@ -35,6 +35,20 @@ interface IdLookup {
    */
   default void selectPool(String autoScalingGroup) throws IOException {}
 
+  /** Returns the IDs of a pool's current instances, as far as they are known. */
+  default List<String> listMembers(PoolSpec pool) {
+    return List.of();
+  }
+
+  /**
+   * Returns the IDs of the subnets of a cluster's nodes and pool members, as far as they are known.
+   *
+   * @throws IOException if the cloud denies the lookup or does not answer
+   */
+  default Set<String> findSubnets(ClusterSpec spec) throws IOException {
+    return Set.of();
+  }
+
   /**
    * Returns the architectures of a pool's current instances, as {@code uname -m} prints them.
    *
@@ -100,7 +114,7 @@ interface IdLookup {
    *
    * @return the warnings that the user should read before the first failover
    * @throws InvalidInputException if an address can never move between the nodes, or if a resource
-   *     belongs to another installation or cluster
+   *     belongs to another installation
    * @throws IOException if the cloud denies the lookup or does not answer
    */
   List<String> checkSpec(ClusterSpec spec) throws InvalidInputException, IOException;

@@ -191,6 +191,7 @@ public final class InitCommand implements Callable<Integer> {
       throws InvalidInputException, IOException {
     CloudName cloud = project.cloud();
     Draft draft = createSpecDraft(cloud, prompter, lookup);
+    project.clusters().requireNothingShared(draft.spec(), lookup);
     List<String> notes = new ArrayList<>(draft.notes());
     notes.addAll(lookup.checkSpec(draft.spec()));
     List<String> endpointTables = lookup.routeTablesNeedingEndpoint(draft.spec());

@@ -321,6 +321,75 @@ final class InitCommandTest {
   }
 
   @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "--node e=i-1,f --address elastic-ip|the instance i-1 belongs to the cluster 'web'",
+        "--node e,f=i-4 --address elastic-ip|the instance i-4 belongs to the cluster 'api'",
+        "--node e=i-1,f=i-2 --address elastic-ip|same nodes is a second group",
+        "--node e,f --address elastic-ip --ip eipalloc-1|the Elastic IP eipalloc-1 belongs to",
+        "--node e,f --address route --ip 10.9.9.9 --route-table rtb-3,rtb-2|10.9.9.9/32 in rtb-2"
+      })
+  void aFurtherClusterMayTakeNothingFromTheOthers(String options, String message) throws Exception {
+    createTwoClusters();
+
+    assertFurtherClusterIsRefused(options, message);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"10.9.9.9 --route-table rtb-3", "10.9.9.8 --route-table rtb-1"})
+  void aFurtherClusterMayShareEitherTheDestinationOrTheTableOfARoute(String route)
+      throws Exception {
+    createTwoClusters();
+
+    assertEquals(
+        0, init("--add-cluster shop --node a,b --service none --address route --ip " + route));
+  }
+
+  @Test
+  void equalPlaceholdersAreNoConflict() throws Exception {
+    init(AWS + "--address elastic-ip");
+
+    assertEquals(0, init("--add-cluster shop --node a,b --service none --address elastic-ip"));
+  }
+
+  @Test
+  void theSamePrivateIpIsRefusedIfTheSubnetsAreUnknown() throws Exception {
+    init(AWS + "--address private-ip --ip 10.0.0.5/24");
+
+    assertFurtherClusterIsRefused(
+        "--node c,d --address private-ip --ip 10.0.0.5/25", "the private IP 10.0.0.5 belongs to");
+  }
+
+  @Test
+  void aFurtherClusterNeedsTheOtherSpecsToBeValid() throws Exception {
+    createTwoClusters();
+    Files.writeString(folder.resolve("clusters/api/cluster.yaml"), "cluster: [");
+
+    assertFurtherClusterIsRefused(
+        "--node e,f --address elastic-ip", "clusters/api/cluster.yaml:1:");
+  }
+
+  private void createTwoClusters() throws Exception {
+    init(
+        "--cloud aws --cluster web --node a=i-1,b=i-2 --service none"
+            + " --address elastic-ip --ip eipalloc-1");
+    init(
+        "--add-cluster api --node c=i-3,d=i-4 --service none"
+            + " --address route --ip 10.9.9.9 --route-table rtb-1,rtb-2");
+  }
+
+  private void assertFurtherClusterIsRefused(String options, String message) {
+    Exception error =
+        assertThrows(
+            InvalidInputException.class,
+            () -> init("--add-cluster shop --service none " + options));
+
+    assertTrue(String.valueOf(error.getMessage()).contains(message), error::getMessage);
+    assertFalse(Files.exists(folder.resolve("clusters/shop")));
+  }
+
+  @ParameterizedTest
   @CsvSource({
     "--email ops@example.org, --email",
     "'--node c,d --node e --sam', '--node, --sam'",
