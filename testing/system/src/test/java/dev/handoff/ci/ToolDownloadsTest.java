@@ -28,9 +28,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Runs {@code .mvn/find-jdk} and {@code mvnw} as an ordinary user on a Debian 12 without Java. The
- * mirror is on loopback, and its archives have the real layout with scripts in place of programs.
- * {@code .ci/bare-machine} downloads a whole JDK and the real Maven.
+ * Runs {@code .mvn/find-jdk}, {@code mvnw} and the launcher as an ordinary user on a Debian 12
+ * without Java. The mirror is on loopback, and its archives have the real layout with scripts in
+ * place of programs. {@code .ci/bare-machine} downloads a whole JDK and the real Maven.
  */
 @Requires({Tool.ROOT, Tool.DEBOOTSTRAP})
 @SuppressWarnings("NullAway.Init") // set before each test
@@ -81,7 +81,10 @@ final class ToolDownloadsTest {
   @BeforeEach
   void startMirror() throws Exception {
     tree.run("sh", "-c", "rm -rf /srv && mkdir /srv").orFail();
-    Program.of("cp", "-r", "../../.mvn", "../../mvnw", tree.file("/srv").toString()).run().orFail();
+    Program.of(
+            "cp", "-r", "../../.mvn", "../../mvnw", "../../handoff", tree.file("/srv").toString())
+        .run()
+        .orFail();
     tree.run("sh", "-ec", PREPARE).orFail();
     mirror = LoopbackServer.start(this::serve);
   }
@@ -264,6 +267,19 @@ final class ToolDownloadsTest {
 
     assertEquals(1, result.code());
     assertTrue(result.output().contains("Failed to validate Maven"), result.output());
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "true, Permission denied",
+    "mkdir target, Permission denied",
+    "mkdir target; mount -t tmpfs -o ro none target, Read-only file system"
+  })
+  void theLauncherReportsThatItCannotWriteItsBuild(String setUp, String reason) throws Exception {
+    Result result = run(setUp, "JAVA_HOME=/srv/jdk timeout 20 ./handoff --version");
+
+    assertRefused(result, "cannot write to /srv/target");
+    assertTrue(result.output().contains(reason), result.output());
   }
 
   private void serve(HttpExchange exchange) throws IOException {
