@@ -114,7 +114,9 @@ final class OlderGlibcTest {
   void aMemberWithExactlyTheNeededGlibcTakesThePackagedJava() throws Exception {
     prepare(DebianTree.with("bookworm", "dash", "glibc-tree"), 36);
 
-    assertEquals("amd64\n", sh(render(DOWNLOAD) + "dpkg-deb --field $file Architecture"));
+    assertEquals(
+        "amd64\n",
+        sh(TerraformConsole.evaluate(DOWNLOAD, folder) + "dpkg-deb --field $file Architecture"));
   }
 
   /** The package with a runtime is empty, because no test may install it. */
@@ -155,18 +157,7 @@ final class OlderGlibcTest {
     String userData =
         "templatefile(\"%s/terraform/aws-node/user-data.sh.tftpl\", {setup = \"\", beacon = %s, download = %s})"
             .formatted(INFRA, new Gson().toJson(configuration), DOWNLOAD);
-    return tree.run("sh", "-ec", render(userData));
-  }
-
-  /** Returns the value of an expression of Terraform's. */
-  private String render(String expression) throws IOException {
-    Files.writeString(
-        folder.resolve("expression"), "base64encode(" + expression.replace('\n', ' ') + ")");
-    return Program.shell(
-            "CHECKPOINT_DISABLE=1 TF_CLI_CONFIG_FILE=/dev/null "
-                + Tool.TERRAFORM.path()
-                + " console <expression | base64 -di")
-        .output(folder);
+    return tree.run("sh", "-ec", TerraformConsole.evaluate(userData, folder));
   }
 
   private Result enroll(String configuration) throws IOException {
