@@ -255,6 +255,35 @@ final class InitCommandTest {
     assertTrue(Files.exists(folder.resolve("vendor/enroll.sh")));
   }
 
+  /** An upgrade never renews main.tf, so a fix to logic in that file would reach no user. */
+  @ParameterizedTest
+  @CsvSource({"aws, ''", "oci, data \"oci_identity_region_subscriptions\""})
+  void mainTfLooksUpOnlyWhatItsProvidersNeed(String cloud, String expected) throws Exception {
+    init("--cloud " + cloud + " --node a,b --service none --address private-ip --ip 10.0.0.5/24");
+
+    List<String> logic = findAll("(?m)^(locals|(?:resource|data) \\S+)", readFile("main.tf"));
+
+    assertEquals(expected, String.join(", ", logic));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"aws, On AWS", "oci, On Oracle Cloud"})
+  void everyDocumentedSettingCanBeSetOutsideVendor(String cloud, String heading) throws Exception {
+    init("--cloud " + cloud + " --node a,b --service none --address private-ip --ip 10.0.0.5/24");
+    String manual = Files.readString(Path.of("../../docs/reference/settings.md"));
+    String table = findAll("(?s)## " + heading + "(.*?)##", manual).getFirst();
+    List<String> settings =
+        findAll("`(\\w+)`", String.join("", findAll("(?m)^\\|(.*?)\\|", table)));
+
+    String main = readFile("main.tf");
+    String module = findAll("module \"handoff\" \\{\\s+source += \"(.*)\"", main).getFirst();
+    List<String> variables =
+        findAll("(?m)^variable \"(\\w+)\"", main + readFile(module + "/variables.tf"));
+
+    assertTrue(settings.contains("memory"), table);
+    assertEquals(List.of(), settings.stream().filter(name -> !variables.contains(name)).toList());
+  }
+
   @Test
   void twoInstallationsOfOneClusterNameGetDifferentNames() throws Exception {
     Path parent = folder;
@@ -761,6 +790,15 @@ final class InitCommandTest {
     words.addAll(List.of("--offline", "--output=" + folder));
     new CommandLine(command).setOut(new PrintWriter(out)).parseArgs(words.toArray(String[]::new));
     return command.call();
+  }
+
+  private String readFile(String name) throws IOException {
+    return Files.readString(folder.resolve(name));
+  }
+
+  /** Returns the first group of each match. */
+  private static List<String> findAll(String regex, String text) {
+    return Pattern.compile(regex).matcher(text).results().map(match -> match.group(1)).toList();
   }
 
   /** Returns the output as one line. */

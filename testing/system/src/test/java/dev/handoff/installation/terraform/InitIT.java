@@ -82,6 +82,7 @@ class InitIT {
         assertTrue(deployment.contains("Node api1") && !deployment.contains("live1"), deployment);
         assertTrue(isTagged(account, ip) && isTagged(account, secondIp));
 
+        assertASecondPlanIsEmpty(live);
         assertTheLockKeepsOthersOut(live, project, bucket);
         applyAndDestroyAClone(account.endpoint, project);
 
@@ -91,10 +92,17 @@ class InitIT {
         assertTrue(
             removal.contains("aws_vpc_endpoint.dynamodb[") && removal.contains("prevent_destroy"),
             removal);
-        assertEquals(0, live.run("state", "rm", "module.clusters.aws_vpc_endpoint.dynamodb").code());
+        assertEquals(
+            0, live.run("state", "rm", "module.clusters.aws_vpc_endpoint.dynamodb").code());
         assertEquals(0, live.run("plan", "-destroy", "-no-color").code());
       }
     }
+  }
+
+  private static void assertASecondPlanIsEmpty(Terraform terraform) {
+    Set<String> changes = terraform.changes();
+    changes.removeAll(TerraformIT.DRIFTS_ON_MOTO);
+    assertEquals(Set.of(), changes);
   }
 
   /** Puts a lock beside the state, as a colleague's running Terraform does. */

@@ -67,7 +67,7 @@ class TerraformIT {
    * Resources that drift because the server does not return them as written. None affects an
    * address's location. See internals/testing.md.
    */
-  private static final Set<String> DRIFTS_ON_MOTO =
+  static final Set<String> DRIFTS_ON_MOTO =
       Set.of(
           "module.handoff.aws_lambda_alias.live",
           "module.handoff.aws_lambda_event_source_mapping.beats",
