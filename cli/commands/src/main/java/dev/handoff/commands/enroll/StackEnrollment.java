@@ -29,8 +29,8 @@ import java.util.function.BiConsumer;
 
 /**
  * The extra steps of {@code handoff enroll} for an installation that was deployed with SAM: writing
- * deployment.json, tagging resources and granting the nodes their permissions. With Terraform,
- * the module aws-clusters performs these steps.
+ * deployment.json, tagging resources and granting the nodes their permissions. With Terraform, the
+ * module aws-clusters performs these steps.
  *
  * @param report receives the name of a node or of the stack, and a progress message about it
  */

@@ -231,9 +231,9 @@ final class AccountLookup implements IdLookup {
   }
 
   /**
-   * Throws if an address or a node's interface already belongs to another installation.
-   * The tag {@code handoff} can name only one installation. A second installation would overwrite
-   * the tag, and so break the first installation's failovers.
+   * Throws if an address or a node's interface already belongs to another installation. The tag
+   * {@code handoff} can name only one installation. A second installation would overwrite the tag,
+   * and so break the first installation's failovers.
    */
   private void requireUnclaimedResources(Stream<String> addressResourceIds)
       throws InvalidInputException, IOException {

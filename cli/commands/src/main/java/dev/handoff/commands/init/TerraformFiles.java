@@ -16,8 +16,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * Renders the Terraform files. The modules in vendor/ read nodes and addresses from cluster.yaml, so main.tf is the
- * same for all clusters on a cloud.
+ * Renders the Terraform files. The modules in vendor/ read nodes and addresses from cluster.yaml,
+ * so main.tf is the same for all clusters on a cloud.
  */
 record TerraformFiles(CloudName cloud) {
 

@@ -156,8 +156,7 @@ record VendorFolder(Path home, Path project, Path vendorDirectory) {
    */
   List<String> copyFiles(CloudName cloud) throws IOException {
     Files.writeString(
-        Files.createDirectories(vendorDirectory).resolve(VERSION_FILE),
-        Artifacts.version() + "\n");
+        Files.createDirectories(vendorDirectory).resolve(VERSION_FILE), Artifacts.version() + "\n");
     Files.writeString(vendorDirectory.resolve("enroll.sh"), NodeScript.text());
     if (SamConfig.existsIn(project)) {
       // Add the version as a stack output by appending it to the template. This works because
