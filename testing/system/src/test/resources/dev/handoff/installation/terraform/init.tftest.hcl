@@ -10,7 +10,7 @@ mock_provider "oci" {
 }
 
 override_resource {
-  target = module.clusters.module.node.oci_core_network_security_group.link
+  target = module.clusters.module.node["web"].oci_core_network_security_group.link[0]
   values = { id = "ocid1.networksecuritygroup.oc1..link" }
 }
 
