@@ -23,6 +23,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import software.amazon.awssdk.regions.Region;
+import software.amazon.awssdk.services.ec2.model.Filter;
 import software.amazon.awssdk.services.ec2.model.Tag;
 
 /** Runs against moto. Requests are not recorded: init runs before any shipped policy exists. */
@@ -190,6 +191,66 @@ final class InitOnAwsTest {
       init(PAIR + "--address elastic-ip --ip " + taken)
           .assertFails(ExitCode.BAD_INPUT, taken + " belongs to the installation 'old'");
     }
+  }
+
+  @Test
+  void aFurtherClusterMayNotTakeNodesThatHaveNoTagYet() {
+    init(PAIR + "--cluster web --address elastic-ip");
+
+    InitRun run = addCluster("lb1,lb2", "10.250.0.50");
+
+    assertEquals(ExitCode.BAD_INPUT, run.code(), run::output);
+    run.assertPrints(nodes.getFirst().instance() + " belongs to the cluster 'web'");
+  }
+
+  @Test
+  void aFurtherClusterMayHaveTheSamePrivateIpOnlyInAnotherSubnet() {
+    try (ExistingInstances vpc = new ExistingInstances(Region.EU_NORTH_1);
+        ExistingInstances twinVpc = new ExistingInstances(Region.EU_NORTH_1)) {
+      List.of("web1", "web2", "near1", "near2").forEach(vpc::launch);
+      List.of("apart1", "apart2").forEach(twinVpc::launch);
+    }
+    init("--cloud aws --node web1,web2 --service none --address private-ip --ip 10.250.0.50");
+
+    InitRun near = addCluster("near1,near2", "10.250.0.50");
+    InitRun apart = addCluster("apart1,apart2", "10.250.0.50");
+
+    near.assertPrints("the private IP 10.250.0.50 belongs to the cluster");
+    assertEquals(ExitCode.DONE, apart.code(), apart::output);
+  }
+
+  @Test
+  void aFurtherClusterMayTakeNeitherAPoolNorItsMembers() {
+    String member;
+    try (ExistingInstances account = new ExistingInstances(Region.EU_NORTH_1)) {
+      account.pool("herd");
+      account.routeTable("herd");
+      Filter inGroup =
+          Filter.builder().name("tag:aws:autoscaling:groupName").values("herd").build();
+      member =
+          account
+              .ec2
+              .describeInstances(r -> r.filters(inGroup))
+              .reservations()
+              .getFirst()
+              .instances()
+              .getFirst()
+              .instanceId();
+    }
+    String route = " --service none --address route --route-table herd --ip ";
+    InitRun first = init("--cloud aws --node herd" + route + "192.168.9.1");
+    assertEquals(ExitCode.DONE, first.code(), first::output);
+
+    init("--add-cluster api --node herd" + route + "192.168.9.2")
+        .assertPrints("the Auto Scaling group herd belongs to the cluster");
+    init("--add-cluster api --node b=" + member + ",lb1" + route + "192.168.9.2")
+        .assertPrints("the instance " + member + " belongs to the cluster");
+  }
+
+  private InitRun addCluster(String names, String ip) {
+    return init(
+        "--add-cluster api --service none --address private-ip --node %s --ip %s"
+            .formatted(names, ip));
   }
 
   @Test
