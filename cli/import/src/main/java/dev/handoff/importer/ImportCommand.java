@@ -26,7 +26,7 @@ import picocli.CommandLine.Spec;
     name = "import",
     description = {
       "Convert a Pacemaker or keepalived configuration to a spec.",
-      "The command reads CIB XML, the output of 'crm configure show' or 'pcs config',"
+      "The command reads CIB XML, the output of 'crm configure show',"
           + " and keepalived.conf with its notify scripts.",
       "Anything it cannot convert is marked 'fill in' in the spec and listed on"
           + " standard error. The exit code is then 1."

@@ -13,7 +13,6 @@ import dev.handoff.importer.keepalived.Source;
 import dev.handoff.importer.model.Configuration;
 import dev.handoff.importer.model.MalformedConfigurationException;
 import dev.handoff.importer.pacemaker.PacemakerImport;
-import dev.handoff.importer.pcs.PcsReader;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
@@ -29,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * {@code handoff import}: converts a Pacemaker or keepalived configuration into a cluster spec. The
- * format (CIB XML, {@code crm configure show}, {@code pcs config}) is detected from the content.
+ * format (CIB XML, crm text or keepalived.conf) is detected from the content.
  *
  * <p>Values that only the operator knows become well-formed placeholders, on lines that end with
  * {@code # fill in: …}.
@@ -55,9 +54,14 @@ public final class Importer {
 
   private static final Pattern SHOW_COMMAND =
       Pattern.compile(
-          "(?m)^(?:sudo )?(?:pcs config(?: show)?|pcs cluster cib|crm configure show"
-              + "|pcs (?:resource|stonith) (?:show|config|--full)(?: \\w[\\w.-]*+)*+"
-              + "|cibadmin (?:-Q|--query))(?: [-|].*)? *$");
+          "(?m)^(?:sudo )?(?:pcs cluster cib|crm configure show|cibadmin (?:-Q|--query))"
+              + "(?: [-|].*)? *$");
+
+  /** Matches a {@code pcs} command, or a heading of the configuration that {@code pcs} prints. */
+  private static final Pattern PCS_TEXT =
+      Pattern.compile(
+          "(?:sudo )?pcs |(?:Cluster (?:Name|Properties)|(?:Corosync|Pacemaker) Nodes|Resources?"
+              + "|Group|Clone|Master|Bundle|Stonith Devices|\\w++ (?:Constraints|Defaults)):");
 
   /**
    * Matches a resource's line in status output, for example {@code vip (ocf::heartbeat:IPaddr2):
@@ -144,29 +148,31 @@ public final class Importer {
       return ConfigurationReader.read(XmlTree.read(text.getBytes(StandardCharsets.UTF_8)), null);
     }
     for (String line : lines) {
-      if (PcsReader.isSectionHeading(line)) {
-        return PcsReader.read(text);
+      if (PCS_TEXT.matcher(line).lookingAt()) {
+        throw cibNeededError(
+            text,
+            line,
+            "the commands and the text output of pcs omit settings that decide the placement");
       } else if (CrmReader.isStatementKeyword(line.split("\\s", 2)[0])) {
         return CrmReader.read(text, ConfigurationReader::readElement);
       } else if (RESOURCE_STATUS.matcher(line).lookingAt()) {
-        throw new MalformedConfigurationException(
-            0,
-            0,
-            "this is the status of the resources, as 'pcs resource show' or 'pcs status' prints it,"
-                + " and lacks their settings: import the output of 'pcs cluster cib'");
-      } else if (line.matches("(sudo )?pcs .*")) {
-        throw new MalformedConfigurationException(
-            0,
-            0,
-            "these are pcs commands, and pcs adds defaults when it runs them: import the output of"
-                + " 'pcs cluster cib'");
+        throw cibNeededError(
+            text, line, "this is the status of the resources, which lacks their settings");
       }
     }
     throw new MalformedConfigurationException(
-        1,
-        1,
-        "neither a CIB in XML, nor a keepalived.conf, nor what 'crm configure show' or 'pcs config'"
-            + " prints");
+        1, 1, "neither a CIB in XML, nor a keepalived.conf, nor what 'crm configure show' prints");
+  }
+
+  /** Returns the error for a line that shows that the text does not determine the cluster. */
+  private static MalformedConfigurationException cibNeededError(
+      String text, String strippedLine, String reason) {
+    List<String> lines = text.lines().toList();
+    int index = lines.stream().map(String::strip).toList().indexOf(strippedLine);
+    return new MalformedConfigurationException(
+        index + 1,
+        lines.get(index).indexOf(strippedLine) + 1,
+        reason + ": run 'sudo pcs cluster cib > cib.xml' on a node, and import that file");
   }
 
   private static Source decodeSource(String name, byte[] bytes, boolean assumeKeepalived)
@@ -198,7 +204,7 @@ public final class Importer {
         text.replaceAll("\\e\\[[0-9;]*m", "")
             .replaceAll("(?im)^(warning|info|error|debug|deprecation warning):.*", "");
     // Remove the prompts, but keep any pcs or crm command after a prompt, because the command may
-    // be part of the configuration.
+    // be part of the configuration, or show which tool printed the text.
     String commands = PROMPT.matcher(plain).replaceAll("$1$2");
     return SHOW_COMMAND.matcher(commands).replaceAll("");
   }

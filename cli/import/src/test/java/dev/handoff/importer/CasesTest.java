@@ -36,18 +36,14 @@ final class CasesTest {
       textBlock =
           """
           a1-label-crm.txt | 0 | defaults: resource-stickiness: 1 migration-threshold: INFINITY
-          a2-ids-pcs-0.12.txt | 0 | defaults: resource-stickiness: 100 migration-threshold: INFINITY
           a3-bare-word-crm.txt | 0 | address: 10.0.0.5
           a4-score-attribute-crm.txt | 1 | vip: # fill in: location of vip (best): score-attribute
           a5-warning-crm.txt | 0 | address: 10.0.0.5
           a6-script-crm.txt | 0 | address: 10.0.0.5
-          a7-resource-config-pcs.txt | 1 | address: 10.0.0.5 prefix: 24
-          a7-resource-config-pcs.txt | 1 | import the output of 'pcs cluster cib'
           b1-parameters-by-rule-crm.txt | 1 | address: 10.0.0.5 prefix: 24
           b1-parameters-by-rule-crm.txt | 1 | vip: # fill in: vip: nic: set by a rule
           b3-both-orders.xml | 0 | then: b} - {type: order, first: a, then: b, mandatory: false}
           b5-fencing-enabled.xml | 0 | unit: nginx
-          b6-node-attributes-pcs.txt | 1 | does not print node attributes, 'pcs cluster cib' does
           b7-xml-statement-crm.txt | 0 | web: type: systemd unit: nginx monitor: {interval: 10s
           b8-monitor-without-timeout-crm.txt | 0 | monitor: {interval: 1s, timeout: 20s}
           c1-drbd.xml | 5 | WebFS: # fill in: WebFS depends on WebData, which was left out
@@ -61,7 +57,6 @@ final class CasesTest {
           d1-bundle-crm.txt | 2 | # fill in: inner: it runs inside the bundle shop
           d2-node-case.xml | 0 | {type: location, group: a, node: n2, score: 100}
           d3-prompt-crm.txt | 0 | address: 10.4.0.8
-          d4-command-line-pcs.txt | 0 | address: 10.44.1.9
           d6-two-cards-crm.txt | 1 | backup: # fill in: backup on eth1: it goes to another interface than front on eth0
           """)
   void givesTheExpectedSpec(String name, int losses, String part) {
@@ -71,12 +66,6 @@ final class CasesTest {
     assertEquals(
         losses, imported.remarks().stream().filter(r -> r.contains("not carried over")).count());
     assertEquals(losses == 0, imported.complete());
-  }
-
-  @Test
-  void rejectsPcsCommandsAndSuggestsAFix() {
-    assertTrue(
-        Samples.refusal(Samples.text("cases/a8-commands-pcs.txt")).endsWith("'pcs cluster cib'"));
   }
 
   @Test
@@ -238,24 +227,30 @@ final class CasesTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"show --full", "show vip", "--full", "config vip"})
-  void theCommandThatPrintedResourcesIsPassedOver(String arguments) {
-    String resources =
-        """
-
-         Resource: vip (class=ocf provider=heartbeat type=IPaddr2)
-          Attributes: ip=10.0.0.5 cidr_netmask=24
-        """;
-
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          Cluster Name: shop/Corosync Nodes:/ n1 n2/Node Attributes: | 1:1
+          Warning: no corosync.conf// Resource: vip (class=ocf type=IPaddr2) | 3:2
+          ' Group: web/  Resource: vip (class=ocf type=IPaddr2)' | 1:2
+          Location Constraints:/  Resource: vip | 1:1
+          [root@n1 ~]# pcs config show/Cluster Name: shop | 1:1
+          sudo pcs resource create vip IPaddr2 ip=10.0.0.5 | 1:1
+          """)
+  void theTextOfPcsIsRefusedWithTheCommandThatExportsTheCib(String lines, String position) {
     assertEquals(
-        Samples.imported(resources),
-        Samples.imported("[root@n1 ~]# pcs resource " + arguments + resources));
+        "in:"
+            + position
+            + ": the commands and the text output of pcs omit settings that decide the placement:"
+            + " run 'sudo pcs cluster cib > cib.xml' on a node, and import that file",
+        Samples.refusal(lines.replace('/', '\n')));
   }
 
   @ParameterizedTest
   @ValueSource(
       strings = {
-        "[root@n1 ~]# pcs resource show\n vip\t(ocf::heartbeat:IPaddr2):\tStarted n1",
+        "[root@n1 ~]# crm_mon -1\n vip\t(ocf::heartbeat:IPaddr2):\tStarted n1",
         "  * Resource Group: web:\n    * proxy\t(systemd:haproxy):\t Stopped"
       })
   void theStatusOfResourcesIsRefusedAsWhatItIs(String copied) {
@@ -266,8 +261,6 @@ final class CasesTest {
   void aCommandThatConfiguresIsNotPassedOverWithItsPrompt() {
     String location = "n1:~ # crm configure location home vip 50: n2";
     Samples.assertSpecContains(Samples.imported(TWO + location), "node: n2, score: 50}");
-    assertTrue(
-        Samples.refusal("[root@n1 ~]# pcs resource create vip IPaddr2").contains("pcs commands"));
   }
 
   @Test

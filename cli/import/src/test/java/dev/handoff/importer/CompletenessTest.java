@@ -126,73 +126,8 @@ final class CompletenessTest {
       rsc_ticket mark38 x: mark06
       """;
 
-  private static final String PCS =
-      """
-      Cluster Name: mark01
-      Corosync Nodes:
-       mark02
-      Pacemaker Nodes:
-       mark02
-
-      Resources:
-       Resource: mark03 (class=ocf provider=heartbeat type=mark04)
-        Attributes: mark05=mark06
-        Meta Attrs: mark07=1
-        Utilization: mark08=1
-        Operations: monitor interval=7s mark09=1 (x)
-                    mark10 interval=0s (y)
-       Group: mark11
-        Meta Attributes: set
-          mark12=1
-        Resource: mark13 (class=ocf provider=heartbeat type=IPaddr2)
-          Attributes: set
-            ip=10.0.0.9
-            mark14="1 2"
-          Operations:
-            monitor: x
-              interval=7s
-       Bundle: mark16
-
-      Fencing Levels:
-        Target: mark17
-      Location Constraints:
-        Resource: mark03
-          Enabled on: mark02 (score:5) (mark18: 1) (id:x)
-          Constraint: l
-            Rule: score=5 mark19=1 (id:y)
-              Expression: mark20 eq mark21 (id:z)
-        resource 'mark03' avoids node 'mark02' with score 5 (id: x)
-          mark22=1
-      Ordering Constraints:
-        start mark03 then start mark11 (kind:Mandatory) (Options: mark23=1) (id:o)
-      Colocation Constraints:
-        mark03 with mark11 (score:5) (mark24:1) (id:c)
-        resource 'mark03' with resource 'mark11' (id: d)
-          score=7 mark25=1
-      Ticket Constraints:
-        mark26
-
-      Alerts:
-       Alert: mark27
-
-      Resources Defaults:
-       mark28: 1
-      Operations Defaults:
-       mark29=1
-
-      Cluster Properties:
-       mark30: 1
-      Node Attributes:
-       mark02: mark31=mark32
-
-      Tags:
-       mark33
-      mark34 of a later version:
-        something
-      """;
-
   @ParameterizedTest
-  @ValueSource(strings = {CIB, CRM, PCS})
+  @ValueSource(strings = {CIB, CRM})
   void dropsNothingSilently(String text) {
     Imported imported = Samples.imported(text);
     String reported = imported.spec() + String.join("\n", imported.remarks());

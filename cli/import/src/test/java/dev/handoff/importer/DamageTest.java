@@ -154,11 +154,9 @@ final class DamageTest {
             "<a>",
             " \n  \n",
             "primitive p",
-            "Resources:\n Group: ",
-            "a:b:",
-            "(id:")) {
+            "a:b:")) {
       for (String start :
-          List.of("", "node a\nproperty x=", "Cluster Name: x\nResources:\n", "<cib>")) {
+          List.of("", "node a\nproperty x=", "<cib>")) {
         // Only one case uses the full size. A seventh of it still reveals non-linear time.
         int length = start.isEmpty() ? 7 << 20 : 1 << 20;
         byte[] bytes =

@@ -34,8 +34,7 @@ final class ImporterTest {
   @Test
   void listsSupportedFormats() {
     assertEquals(
-        "in:1:1: neither a CIB in XML, nor a keepalived.conf, nor what 'crm configure show' or 'pcs"
-            + " config' prints",
+        "in:1:1: neither a CIB in XML, nor a keepalived.conf, nor what 'crm configure show' prints",
         refusal("cluster: web\nnodes: {}\n"));
   }
 

@@ -28,13 +28,13 @@ public final class Samples {
 
   private static final Map<String, List<String>> FORMS =
       Map.of(
-          "eip-apache", List.of("cib.xml", "crm.txt", "pcs-0.9.txt", "pcs-0.11.txt"),
+          "eip-apache", List.of("cib.xml", "crm.txt"),
           "vip-apache-ping",
-              List.of("cib.xml", "crm.txt", "commands.txt", "pcs-0.9.txt", "pcs-0.11.txt"),
-          "vip-haproxy", List.of("cib.xml", "crm.txt", "pcs-0.10.txt", "pcs-0.11.txt"),
-          "route-vip", List.of("cib.xml", "crm.txt", "pcs-0.9.txt", "pcs-0.11.txt"),
-          "oci-private-ip", List.of("cib.xml", "crm.txt", "pcs-0.9.txt", "pcs-0.11.txt"),
-          "two-groups", List.of("cib.xml", "crm.txt", "pcs-0.10.txt", "pcs-0.11.txt"));
+              List.of("cib.xml", "crm.txt", "commands.txt"),
+          "vip-haproxy", List.of("cib.xml", "crm.txt"),
+          "route-vip", List.of("cib.xml", "crm.txt"),
+          "oci-private-ip", List.of("cib.xml", "crm.txt"),
+          "two-groups", List.of("cib.xml", "crm.txt"));
 
   private Samples() {}
 
@@ -94,7 +94,7 @@ public final class Samples {
     };
   }
 
-  static String refusal(String text) {
+  public static String refusal(String text) {
     return switch (read(text)) {
       case Imported imported -> fail("was read:\n" + imported.spec());
       case Refused refused -> refused.reason();

@@ -2,18 +2,15 @@ package dev.handoff.importer.model;
 
 import dev.handoff.importer.model.Entry.Node;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A Pacemaker cluster configuration.
  *
  * @param format the input format
- * @param clusterName the cluster's name, or null if the input has none
  * @param ignoredSettings the parts of the input that this model cannot represent
  */
 public record Configuration(
     Format format,
-    @Nullable String clusterName,
     List<Node> nodes,
     List<Entry> resources,
     Defaults defaults,
@@ -22,12 +19,11 @@ public record Configuration(
 
   /**
    * The format of a Pacemaker configuration. Only CIB XML preserves the order in which items were
-   * defined, and pcs output may omit node attributes.
+   * defined.
    */
   public enum Format {
     CIB,
-    CRM,
-    PCS
+    CRM
   }
 
   /**

@@ -28,7 +28,6 @@ public final class ConfigurationBuilder {
   private final List<ConfiguredConstraint> constraints = new ArrayList<>();
   private final List<IgnoredSetting> ignoredSettings = new ArrayList<>();
   private final Map<Section, Map<String, Setting>> settings = new LinkedHashMap<>();
-  private @Nullable String clusterName;
   private String subject = "";
 
   /** The sections of cluster-wide settings. */
@@ -40,10 +39,6 @@ public final class ConfigurationBuilder {
 
   public ConfigurationBuilder(Configuration.Format format) {
     this.format = format;
-  }
-
-  public void setClusterName(String name) {
-    clusterName = name;
   }
 
   /**
@@ -171,7 +166,6 @@ public final class ConfigurationBuilder {
   public Configuration build() {
     return new Configuration(
         format,
-        clusterName,
         List.copyOf(nodes.values()),
         List.copyOf(resources.values()),
         new Configuration.Defaults(

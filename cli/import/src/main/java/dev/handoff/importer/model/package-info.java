@@ -1,6 +1,6 @@
 /**
  * The model of a Pacemaker configuration, common to a CIB and the output of {@code crm configure
- * show} and {@code pcs config}.
+ * show}.
  *
  * <p>Start reading at {@code Configuration}.
  */

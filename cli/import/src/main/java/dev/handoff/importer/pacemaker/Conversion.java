@@ -35,7 +35,7 @@ record Conversion(
 
   /**
    * Adds a note that asks the operator to check the order of the groups, unless the input is a CIB.
-   * Groups of equal priority are placed in the order of their definition, which crm and pcs output
+   * Groups of equal priority are placed in the order of their definition, which crm output
    * does not preserve.
    */
   void addGroupOrderNote() {
@@ -43,7 +43,7 @@ record Conversion(
       remarks.addNote(
           0,
           "the order of the groups",
-          "crm and pcs sort them; list them in the order in which they should be placed");
+          "crm sorts them; list them in the order in which they should be placed");
     }
   }
 }

@@ -7,7 +7,6 @@ import dev.handoff.importer.draft.ImportedNames;
 import dev.handoff.importer.draft.ImportedNames.SpecName;
 import dev.handoff.importer.draft.Quoting;
 import dev.handoff.importer.draft.Remarks;
-import dev.handoff.importer.model.Configuration;
 import dev.handoff.importer.model.ConfiguredConstraint.Location;
 import dev.handoff.importer.model.ConfiguredConstraint.NodeSelector;
 import dev.handoff.importer.model.MalformedConfigurationException;
@@ -31,11 +30,9 @@ final class Locations {
   private final ImportedNames names;
   private final Remarks remarks;
 
-  private final boolean fromPcs;
   private final Set<String> knownAttributes = new HashSet<>(Set.of("#uname"));
 
   Locations(Conversion conversion, Set<String> probeAttributes) {
-    fromPcs = conversion.configuration().format() == Configuration.Format.PCS;
     knownAttributes.addAll(probeAttributes);
     conversion
         .configuration()
@@ -145,9 +142,7 @@ final class Locations {
       remarks.reportLeftOut(
           location.line(),
           "node attribute " + attribute,
-          fromPcs
-              ? "'pcs config' does not print node attributes, 'pcs cluster cib' does"
-              : "a rule tests it, but no node and no probe sets it");
+          "a rule tests it, but no node and no probe sets it");
     }
   }
 }

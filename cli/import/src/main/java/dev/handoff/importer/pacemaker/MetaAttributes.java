@@ -54,7 +54,6 @@ final class MetaAttributes {
     Settings meta = configuration.defaults().meta().withDefaults(new Settings(obsoleteDefaults));
     return new Configuration(
         configuration.format(),
-        configuration.clusterName(),
         configuration.nodes(),
         configuration.resources(),
         new Configuration.Defaults(meta, configuration.defaults().operations(), properties),

@@ -51,15 +51,14 @@ final class Properties {
    */
   Field convertClusterName() {
     Setting property = remaining.take("cluster-name");
-    String declared = conversion.configuration().clusterName();
-    String name = property != null ? property.value() : declared;
-    if (name == null || name.isEmpty()) {
+    if (property == null || property.value().isEmpty()) {
       return Field.placeholder("cluster", "imported", "the name of the cluster");
     }
+    String name = property.value();
     String sanitizedName = ImportedNames.sanitize(name, Formats.CLUSTER_NAME, "[^A-Za-z0-9-]");
     if (!sanitizedName.equals(name)) {
       remarks.reportChanged(
-          property == null ? 0 : property.line(),
+          property.line(),
           "cluster-name=" + Quoting.truncate(name),
           "its name is now '" + sanitizedName + "'");
     }

@@ -1,6 +1,6 @@
 /**
  * Converts a parsed Pacemaker configuration into a spec. The parsers are in the sibling packages
- * {@code cib}, {@code crm} and {@code pcs}.
+ * {@code cib} and {@code crm}.
  *
  * <p>Start reading at {@code PacemakerImport}.
  */

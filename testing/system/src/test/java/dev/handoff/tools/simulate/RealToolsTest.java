@@ -1,6 +1,7 @@
 package dev.handoff.tools.simulate;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.handoff.importer.Samples;
 import dev.handoff.testing.Requires;
@@ -15,9 +16,10 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * The real pcs and crm print a CIB, and their texts give the same spec as its XML. For more random
+ * The real crm prints a CIB, and its text gives the same spec as its XML. For more random
  * clusters: {@code -Dhandoff.real-tools=COUNT}.
  */
 @Requires({Tool.ROOT, Tool.PCS, Tool.CRM})
@@ -55,18 +57,13 @@ final class RealToolsTest {
     assertEquals(comparable(cib), comparable(printed(cib, "crm", "configure", "show")));
   }
 
-  /**
-   * pcs prints no node attributes, does not know templates, and omits the node of a location set.
-   */
   @ParameterizedTest(name = "pcs {0}")
-  @MethodSource("clusters")
-  void pcsConfigGivesTheSpecOfTheCib(String cluster) throws Exception {
-    String cib =
-        cib(cluster)
-            .replaceAll("<nvpair [^>]*name='(site|load)'[^>]*>", "")
-            .replaceAll("template='\\w+'", "class='systemd' type='postfix'")
-            .replaceAll("(?s)<rsc_location[^>]*>\\s*<resource_set.*?</rsc_location>", "");
-    assertEquals(comparable(cib), comparable(printed(cib, "pcs", "-f", "cib.xml", "config")));
+  @ValueSource(strings = {"config", "resource config", "constraint config"})
+  void theTextOfPcsIsRefusedWithTheCommandThatExportsTheCib(String command) throws Exception {
+    String text =
+        printed(Samples.text("two-groups/cib.xml"), ("pcs -f cib.xml " + command).split(" ", -1));
+
+    assertTrue(Samples.refusal(text).contains("pcs cluster cib > cib.xml"), text);
   }
 
   private String printed(String cib, String... command) throws IOException, InterruptedException {
@@ -88,9 +85,6 @@ final class RealToolsTest {
   private static String comparable(String text) {
     return Stream.of(
             Samples.withoutComments(Samples.imported(text).spec()).split("\n+(?=( {2})?\\S)", -1))
-
-        // pcs takes the name from the corosync.conf of this machine.
-        .filter(block -> !block.strip().startsWith("cluster:"))
         .map(block -> block.strip().replaceAll("\\s+", " "))
         .sorted()
         .collect(Collectors.joining("\n"));
