@@ -155,8 +155,7 @@ final class DamageTest {
             " \n  \n",
             "primitive p",
             "a:b:")) {
-      for (String start :
-          List.of("", "node a\nproperty x=", "<cib>")) {
+      for (String start : List.of("", "node a\nproperty x=", "<cib>")) {
         // Only one case uses the full size. A seventh of it still reveals non-linear time.
         int length = start.isEmpty() ? 7 << 20 : 1 << 20;
         byte[] bytes =

@@ -29,8 +29,7 @@ public final class Samples {
   private static final Map<String, List<String>> FORMS =
       Map.of(
           "eip-apache", List.of("cib.xml", "crm.txt"),
-          "vip-apache-ping",
-              List.of("cib.xml", "crm.txt", "commands.txt"),
+          "vip-apache-ping", List.of("cib.xml", "crm.txt", "commands.txt"),
           "vip-haproxy", List.of("cib.xml", "crm.txt"),
           "route-vip", List.of("cib.xml", "crm.txt"),
           "oci-private-ip", List.of("cib.xml", "crm.txt"),
@@ -66,7 +65,7 @@ public final class Samples {
     return spec.replaceAll("(?m)^ *#.*\n", "");
   }
 
-  static ImportResult read(String text) {
+  public static ImportResult read(String text) {
     return read(text.getBytes(StandardCharsets.UTF_8), null);
   }
 

@@ -24,7 +24,10 @@ import org.jspecify.annotations.Nullable;
 /** Reads one crm constraint statement. */
 final class CrmConstraints {
 
-  private static final Set<String> ORDER_KINDS = Set.of("mandatory", "optional", "serialize");
+  private static final Set<String> ORDER_KINDS = Set.of("mandatory:", "optional:", "serialize:");
+
+  /** The word by which crm distinguishes a set of at most two resources from a plain constraint. */
+  private static final String SET_MARKER = "_rsc_set_";
 
   private final List<Word> words;
   private final ConfigurationBuilder builder;
@@ -113,10 +116,7 @@ final class CrmConstraints {
         }
       }
       if (ownSettings.containsKey("id-ref")) {
-        builder.recordUnsupported(
-            rule.line(),
-            "location " + id.text(),
-            "it refers to another rule: import the output of 'cibadmin --query'");
+        builder.recordCibNeeded(rule.line(), "location " + id.text(), "it refers to another rule");
         continue;
       }
       // Default to INFINITY if the rule has no score, because some versions of crm omit a score of
@@ -159,21 +159,29 @@ final class CrmConstraints {
         normalizeScore(word.text().substring(0, word.text().length() - 1)), word.line());
   }
 
-  /** Returns the score with crm's abbreviation {@code inf} expanded to {@code INFINITY}. */
+  /**
+   * Returns a score as the CIB has it. crm accepts {@code inf} and {@code mandatory} for {@code
+   * INFINITY}, and {@code advisory} for 0.
+   */
   private static String normalizeScore(String score) {
-    return score.toLowerCase(Locale.ROOT).replaceFirst("^([+-]?)inf(inity)?$", "$1INFINITY");
+    return score
+        .toLowerCase(Locale.ROOT)
+        .replaceFirst("^(?:([+-]?)inf(?:inity)?|mandatory)$", "$1INFINITY")
+        .replaceFirst("^advisory$", "0");
   }
 
   private void readOrderOrColocation(Kind kind) throws MalformedConfigurationException {
-    if (words.get(nextIndex).text().endsWith(":")) {
-      Setting score = readScore();
-      boolean isOrderKind = ORDER_KINDS.contains(score.value().toLowerCase(Locale.ROOT));
-      settings.put(isOrderKind ? "kind" : "score", score);
-    } else if (kind == Kind.COLOCATION) {
-      throw words.get(nextIndex).syntaxError("a score and a colon");
+    Word first = words.get(nextIndex);
+    String label = first.text().toLowerCase(Locale.ROOT);
+    if (kind == Kind.ORDER && ORDER_KINDS.contains(label)) {
+      settings.put("kind", new Setting(label.replace(":", ""), first.line()));
+      nextIndex++;
+    } else if (label.endsWith(":") || kind == Kind.COLOCATION) {
+      settings.put("score", readScore());
     }
     List<ResourceSet> sets = new ArrayList<>();
     List<Word> pendingMembers = new ArrayList<>();
+    boolean isSet = false;
     while (nextIndex < words.size()) {
       Word word = words.get(nextIndex++);
       if (word.isKeyword("(") || word.isKeyword("[")) {
@@ -181,23 +189,26 @@ final class CrmConstraints {
         sets.add(readBracketedSet(word, kind));
       } else if (word.text().indexOf('=') > 0) {
         parseSettingInto(word, settings);
+      } else if (word.isKeyword(SET_MARKER)) {
+        isSet = true;
       } else {
         pendingMembers.add(word);
       }
     }
-    if (sets.isEmpty() && pendingMembers.size() == 2) {
+    if (!isSet && sets.isEmpty() && pendingMembers.size() == 2) {
       addTwoResourceConstraint(kind, pendingMembers.getFirst(), pendingMembers.getLast());
       return;
     }
     flushMembersIntoSet(pendingMembers, kind, sets);
-    if (sets.stream().mapToInt(set -> set.members().size()).sum() < 2) {
+    if (!isSet && sets.stream().mapToInt(set -> set.members().size()).sum() < 2) {
       throw words.getLast().syntaxError("two resources or more");
     }
     builder.addConstraint(
         new SetConstraint(id.text(), id.line(), kind, sets, new Settings(settings)));
   }
 
-  private void flushMembersIntoSet(List<Word> pendingMembers, Kind kind, List<ResourceSet> sets) {
+  private void flushMembersIntoSet(List<Word> pendingMembers, Kind kind, List<ResourceSet> sets)
+      throws MalformedConfigurationException {
     if (!pendingMembers.isEmpty()) {
       sets.add(buildResourceSet(pendingMembers, kind, new LinkedHashMap<>()));
       pendingMembers.clear();
@@ -223,15 +234,28 @@ final class CrmConstraints {
         members.add(word);
       }
     }
+    // Drop sequential=true as crm does, because Pacemaker reads an order differently if it is set.
+    if (new Settings(ownSettings).isTrue("sequential")) {
+      ownSettings.remove("sequential");
+    }
     return buildResourceSet(members, kind, ownSettings);
   }
 
   /**
    * Builds a resource set. If a member has a suffix, as in {@code db:promote}, the suffix becomes
-   * the role or action of the whole set.
+   * the role or action of the whole set. Reports a set whose members have different suffixes,
+   * because crm splits it into several sets, between which other dependencies apply.
    */
   private ResourceSet buildResourceSet(
-      List<Word> members, Kind kind, Map<String, Setting> ownSettings) {
+      List<Word> members, Kind kind, Map<String, Setting> ownSettings)
+      throws MalformedConfigurationException {
+    if (members.stream().map(word -> word.text().replaceFirst("^[^:]*", "")).distinct().count()
+        > 1) {
+      builder.recordCibNeeded(
+          id.line(),
+          words.getFirst().text() + " " + id.text(),
+          "a role or an action on only some members of a set changes which resource depends on which");
+    }
     List<String> names = new ArrayList<>();
     for (Word member : members) {
       String[] parts = member.text().split(":", 2);

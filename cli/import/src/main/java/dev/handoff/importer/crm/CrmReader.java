@@ -1,6 +1,7 @@
 package dev.handoff.importer.crm;
 
 import dev.handoff.importer.crm.CrmLexer.Word;
+import dev.handoff.importer.crm.CrmStatement.Repeated;
 import dev.handoff.importer.model.Agent;
 import dev.handoff.importer.model.Configuration;
 import dev.handoff.importer.model.ConfigurationBuilder;
@@ -20,6 +21,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Reads the output of {@code crm configure show}. Also accepts statements prefixed with {@code crm
@@ -61,6 +65,24 @@ public final class CrmReader {
   private static final Set<String> SESSION_COMMANDS =
       Set.of("commit", "end", "verify", "show", "up", "cd", "quit", "exit", "bye");
 
+  /** The ID of the set that a statement changes if it names none, by the statement's keyword. */
+  private static final Map<String, String> DEFAULT_SET_IDS =
+      Map.of(
+          "property", "cib-bootstrap-options",
+          "rsc_defaults", "rsc-options",
+          "op_defaults", "op-options");
+
+  private static final SettingsSet MAIN_PROPERTIES =
+      new SettingsSet("property", "cib-bootstrap-options");
+
+  /** Matches the start of a set of cluster-wide settings in XML. Captures its tag and its ID. */
+  private static final Pattern XML_SETTINGS_SET =
+      Pattern.compile(
+          "<(cluster_property_set|rsc_defaults|op_defaults)\\b.*?\\sid=\"([^\"]*)", Pattern.DOTALL);
+
+  /** The text that {@code crm configure show} prints in place of a password. */
+  private static final String MASK = "******";
+
   private final ConfigurationBuilder builder = new ConfigurationBuilder(Configuration.Format.CRM);
   private final Map<String, Primitive> templates = new HashMap<>();
   private final List<GroupOrClone> groupsAndClones = new ArrayList<>();
@@ -70,6 +92,13 @@ public final class CrmReader {
    * statements have been read, because a member may be declared later.
    */
   private record GroupOrClone(String keyword, Word id, List<Word> members, Settings meta) {}
+
+  /**
+   * Identifies a set of cluster-wide settings.
+   *
+   * @param keyword {@code property}, {@code rsc_defaults} or {@code op_defaults}
+   */
+  private record SettingsSet(String keyword, String id) {}
 
   /** Reads an element that crm prints as XML because its own syntax cannot express it. */
   @FunctionalInterface
@@ -108,17 +137,21 @@ public final class CrmReader {
             .map(CrmReader::stripCrmConfigurePrefix)
             .filter(
                 words -> !words.isEmpty() && !SESSION_COMMANDS.contains(words.getFirst().text()))
+            // Read this set last, because it overrides all other sets of cluster properties.
+            .sorted(Comparator.comparing(words -> MAIN_PROPERTIES.equals(findSettingsSet(words))))
             .toList();
+    reader.reportSeveralSetsOfDefaults(statements);
     for (List<Word> statement : statements) {
       reader.registerIfTemplate(statement);
     }
     for (List<Word> statement : statements) {
       reader.builder.setSubject("");
       if (statement.getFirst().isKeyword("xml") && statement.size() == 2) {
-        xmlReader.read(statement.getLast().text(), statement.getLast().line(), reader.builder);
+        reader.readXml(statement.getLast(), xmlReader);
       } else {
         reader.readStatement(statement);
       }
+      reader.reportMaskedValues(statement);
     }
     for (List<Word> statement : statements) {
       if (statement.getFirst().isKeyword("bundle")) {
@@ -143,6 +176,66 @@ public final class CrmReader {
     }
 
     return words.subList(index, words.size());
+  }
+
+  /**
+   * Returns the set of cluster-wide settings that a statement changes, or null if there is none.
+   */
+  private static @Nullable SettingsSet findSettingsSet(List<Word> statement) {
+    String keyword = statement.getFirst().text().toLowerCase(Locale.ROOT);
+    String next = statement.size() > 1 ? statement.get(1).text() : "";
+    Matcher xml = XML_SETTINGS_SET.matcher(next);
+    if (keyword.equals("xml") && xml.lookingAt()) {
+      return new SettingsSet(
+          xml.group(1).replace("cluster_property_set", "property"), xml.group(2));
+    }
+    String defaultId = DEFAULT_SET_IDS.get(keyword);
+    if (defaultId == null) {
+      return null;
+    }
+    boolean namesSet = next.matches("[^=]*:|\\$id=.*");
+    return new SettingsSet(keyword, namesSet ? next.replaceAll("^\\$id=|:$", "") : defaultId);
+  }
+
+  /**
+   * Reports each further set of one kind of defaults. Their order in the CIB decides between them,
+   * and crm prints them in another order.
+   */
+  private void reportSeveralSetsOfDefaults(List<List<Word>> statements)
+      throws MalformedConfigurationException {
+    Map<String, SettingsSet> firstSets = new HashMap<>();
+    for (List<Word> statement : statements) {
+      SettingsSet set = findSettingsSet(statement);
+      if (set != null
+          && !set.equals(MAIN_PROPERTIES)
+          && !set.equals(firstSets.computeIfAbsent(set.keyword(), _ -> set))) {
+        builder.recordCibNeeded(
+            statement.getFirst().line(),
+            set.keyword() + " " + Texts.truncate(set.id()),
+            "there are several sets of defaults, and crm's text does not show which one wins");
+      }
+    }
+  }
+
+  private void readXml(Word xml, XmlReader xmlReader) throws MalformedConfigurationException {
+    try {
+      xmlReader.read(xml.text(), xml.line(), builder);
+    } catch (MalformedConfigurationException e) {
+      // Recommend the CIB if the element may refer to another statement, which is not resolved.
+      throw xml.text().matches("(?s).*\\s(id-ref|template)=.*")
+          ? new MalformedConfigurationException(
+              xml.line(), xml.column(), e.getMessage() + ConfigurationBuilder.CIB_ADVICE)
+          : e;
+    }
+  }
+
+  private void reportMaskedValues(List<Word> statement) throws MalformedConfigurationException {
+    for (Word word : statement) {
+      if (word.text().endsWith("=" + MASK) || word.text().contains("value=\"" + MASK + '"')) {
+        builder.recordCibNeeded(
+            word.line(), Texts.truncate(word.text()), "crm has masked a password");
+      }
+    }
   }
 
   private void registerIfTemplate(List<Word> words) throws MalformedConfigurationException {
@@ -200,7 +293,9 @@ public final class CrmReader {
       throws MalformedConfigurationException {
     builder.addSettings(
         section,
-        new Settings(CrmStatement.parseNameValuePairs(words.subList(1, words.size()), builder)));
+        new Settings(
+            CrmStatement.parseNameValuePairs(
+                words.subList(1, words.size()), Repeated.LAST_WINS, builder)));
   }
 
   private CrmStatement parseStatementSections(List<Word> words)
@@ -285,7 +380,12 @@ public final class CrmReader {
     }
     Primitive template = templates.get(agent.text().substring(1));
     if (template == null) {
-      throw agent.syntaxError("an agent or an existing template");
+      throw new MalformedConfigurationException(
+          agent.line(),
+          agent.column(),
+          "no rsc_template statement defines "
+              + Texts.truncate(agent.text())
+              + ConfigurationBuilder.CIB_ADVICE);
     }
     return primitive.withTemplate(template);
   }

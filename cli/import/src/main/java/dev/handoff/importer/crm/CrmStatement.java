@@ -39,6 +39,14 @@ final class CrmStatement {
    */
   private record PairSet(String section, long score, Map<String, Setting> pairs) {}
 
+  /** Which value applies if one section sets a name twice. */
+  enum Repeated {
+    /** crm stores both values of a resource or a node, and Pacemaker uses the first. */
+    FIRST_WINS,
+    /** crm replaces the value of a cluster-wide setting or of an operation's attribute. */
+    LAST_WINS
+  }
+
   CrmStatement(List<Word> words, ConfigurationBuilder builder)
       throws MalformedConfigurationException {
     this.words = words;
@@ -55,7 +63,7 @@ final class CrmStatement {
       } else if (!isElementId(word)) {
         // Treat the name=value pair as a parameter, because crm allows parameters directly after
         // the agent, without the keyword 'params'.
-        parseSettingInto(parameters, word);
+        parseSettingInto(parameters, word, Repeated.FIRST_WINS);
       }
     }
     sets.add(new PairSet("params", 0, parameters));
@@ -86,7 +94,8 @@ final class CrmStatement {
             .filter(word -> word.matches("-?[0-9]{1,9}:"))
             .mapToLong(word -> Long.parseLong(word.replace(":", "")))
             .sum();
-    sets.addFirst(new PairSet(name, score, parseNameValuePairs(body, builder)));
+    sets.addFirst(
+        new PairSet(name, score, parseNameValuePairs(body, Repeated.FIRST_WINS, builder)));
     return end;
   }
 
@@ -94,19 +103,18 @@ final class CrmStatement {
    * Returns the name/value pairs of one section, ignoring element IDs and names without a value. If
    * the section depends on a rule, reports the section and returns an empty map.
    */
-  static Map<String, Setting> parseNameValuePairs(List<Word> body, ConfigurationBuilder builder)
+  static Map<String, Setting> parseNameValuePairs(
+      List<Word> body, Repeated repeated, ConfigurationBuilder builder)
       throws MalformedConfigurationException {
     Map<String, Setting> pairs = new LinkedHashMap<>();
     boolean conditional = body.stream().anyMatch(word -> word.isKeyword("rule"));
     for (Word word : body) {
       String text = word.text();
       if (text.startsWith("$id-ref=") || text.startsWith("@")) {
-        builder.recordUnsupported(
-            word.line(),
-            "reference " + Texts.truncate(text),
-            "import the output of 'cibadmin --query'");
+        builder.recordCibNeeded(
+            word.line(), "reference " + Texts.truncate(text), "it refers to another setting");
       } else if (text.indexOf('=') > 0 && !isElementId(word)) {
-        parseSettingInto(pairs, word);
+        parseSettingInto(pairs, word, repeated);
       } else if (!conditional && !isElementId(word) && !text.endsWith(":")) {
         builder.recordNotNeeded(
             word.line(), Texts.truncate(text), "a name without a value sets nothing");
@@ -130,7 +138,7 @@ final class CrmStatement {
     while (index < words.size() && !isSectionKeyword(words.get(index))) {
       Word word = words.get(index++);
       if (!isElementId(word) && !word.isKeyword("op_params") && !word.isKeyword("op_meta")) {
-        parseSettingInto(settings, word);
+        parseSettingInto(settings, word, Repeated.LAST_WINS);
       }
     }
     operations.add(Operation.withoutParameters(name.text(), name.line(), new Settings(settings)));
@@ -145,15 +153,16 @@ final class CrmStatement {
     return word.text().startsWith("$id=");
   }
 
-  private static void parseSettingInto(Map<String, Setting> settings, Word word)
+  private static void parseSettingInto(Map<String, Setting> settings, Word word, Repeated repeated)
       throws MalformedConfigurationException {
     int equals = word.text().indexOf('=');
     if (equals <= 0) {
       throw word.syntaxError("name=value");
     }
-    settings.putIfAbsent(
+    settings.merge(
         word.text().substring(0, equals).replaceFirst("^\\$[^:]*:", ""),
-        new Setting(word.text().substring(equals + 1), word.line()));
+        new Setting(word.text().substring(equals + 1), word.line()),
+        (first, last) -> repeated == Repeated.LAST_WINS ? last : first);
   }
 
   /** Returns the words between the keyword and the first section. */

@@ -16,6 +16,9 @@ import org.jspecify.annotations.Nullable;
 /** Builds a configuration during parsing. */
 public final class ConfigurationBuilder {
 
+  /** The end of a message about crm text that the import cannot read reliably. */
+  public static final String CIB_ADVICE = ": import the CIB, from 'cibadmin --query'";
+
   /**
    * The maximum number of items of one kind, such as nodes or resources. No real cluster has more,
    * so a larger input is malicious or the wrong file.
@@ -113,6 +116,16 @@ public final class ConfigurationBuilder {
   }
 
   /**
+   * Records a part of crm's text that the import cannot read reliably, and recommends the CIB.
+   *
+   * @throws MalformedConfigurationException if more than {@value #MAX_ITEMS} parts are left out
+   */
+  public void recordCibNeeded(int line, String item, String reason)
+      throws MalformedConfigurationException {
+    recordUnsupported(line, item, reason + CIB_ADVICE);
+  }
+
+  /**
    * Records a part of the input that is left out because it has no effect on the imported cluster.
    *
    * @throws MalformedConfigurationException if more than {@value #MAX_ITEMS} parts are left out
@@ -149,10 +162,11 @@ public final class ConfigurationBuilder {
     requireWithinItemLimit(ignoredSettings.size(), "unsupported settings", line);
   }
 
-  /** Adds cluster-wide settings. The first value for a name wins. */
+  /** Adds cluster-wide settings. The last value for a name wins. */
   public void addSettings(Section section, Settings additionalSettings) {
-    Map<String, Setting> all = settings.computeIfAbsent(section, s -> new LinkedHashMap<>());
-    additionalSettings.byName().forEach(all::putIfAbsent);
+    settings
+        .computeIfAbsent(section, _ -> new LinkedHashMap<>())
+        .putAll(additionalSettings.byName());
   }
 
   private static void requireWithinItemLimit(int count, String itemKind, int line)

@@ -35,8 +35,8 @@ record Conversion(
 
   /**
    * Adds a note that asks the operator to check the order of the groups, unless the input is a CIB.
-   * Groups of equal priority are placed in the order of their definition, which crm output
-   * does not preserve.
+   * Groups of equal priority are placed in the order of their definition, which crm output does not
+   * preserve.
    */
   void addGroupOrderNote() {
     if (configuration.format() != Configuration.Format.CIB) {
