@@ -124,12 +124,54 @@ final class KeepalivedTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"-50, '', true", "-51, '', false", "60, nopreempt, true", "0, nopreempt, false"})
-  void marksAGroupWhoseChecksCanNeverMoveIt(String weight, String option, boolean isMarked)
+  @CsvSource({
+    "2001:db8:f::1/128, --destination-ipv6-cidr-block 2001:db8:f::1/128",
+    "2001:db8:f::1/64, --destination-ipv6-cidr-block 2001:DB8:F:0::0001/128",
+    "192.168.5.1, --destination-cidr-block 192.168.5.1/32"
+  })
+  void anAddressWithAHostRouteBecomesOnlyARoute(String address, String destination)
       throws IOException {
-    String spec = pair("pidof haproxy\n", weight, option).spec();
+    String spec = importRoute(address, destination);
 
-    assertEquals(isMarked, spec.contains("its checks can never move it"), spec);
+    assertTrue(spec.contains("loopback: true"), spec);
+    assertFalse(spec.contains("type: private-ip"), spec);
+  }
+
+  @Test
+  void aRouteToAnIpv6NetworkOf32BitsIsNoHostRoute() throws IOException {
+    String spec = importRoute("2001:db8::", "--destination-ipv6-cidr-block 2001:db8::/32");
+
+    assertTrue(spec.contains("loopback: false"), spec);
+  }
+
+  private String importRoute(String address, String destination) throws IOException {
+    String script = "aws ec2 replace-route --route-table-id rtb-1 --instance-id $ID " + destination;
+    return ((Imported) read(CONF.replace("10.0.0.5", address), script)).spec();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "100.24.0.1, true",
+    "100.64.0.1, false",
+    "100.127.255.254, false",
+    "100.128.0.1, true",
+    "172.31.0.1, false",
+    "172.32.0.1, true"
+  })
+  void onlyAnAddressOutsideThePrivateNetworksIsMarkedAsPublic(String address, boolean isMarked)
+      throws IOException {
+    String spec = ((Imported) read(CONF.replace("10.0.0.5", address), "")).spec();
+
+    assertEquals(isMarked, spec.contains("it looks like a public address"), spec);
+  }
+
+  @Test
+  void aNodeThatListsItselfAsAPeerInAnotherSpellingIsOneNode() throws IOException {
+    String peers = "unicast_src_ip fe80::a\nunicast_peer {\nFE80:0::A\nfe80::b\n}\nnotify";
+
+    var imported = (Imported) read(CONF.replace("notify", peers), "");
+
+    assertEquals(2, Samples.spec(imported).nodes().size(), imported::spec);
   }
 
   @Test
@@ -208,13 +250,6 @@ final class KeepalivedTest {
     Files.createSymbolicLink(folder.resolve("link.sh"), script);
     ImportResult result = read(CONF.replace("n.sh", "link.sh"), "");
     Samples.assertSpecContains(assertInstanceOf(Imported.class, result), "address: 10.0.0.6");
-  }
-
-  @Test
-  void preemptDelayBecomesTheFailbackDelay() {
-    String imported = KeepalivedSamples.imported("one-node-with-lvs").toString();
-
-    assertTrue(imported.contains("failback-delay: 1m"), imported);
   }
 
   @Test

@@ -32,18 +32,53 @@ public final class ImportedPrivateIps {
   public static final String UNSUPPORTED_ADDRESS_REASON =
       "a cloud assigns only IPv4 addresses, and IPv6 addresses that are not link-local";
 
+  /**
+   * Matches the notations that a cloud accepts for an address or a network. The IP library would
+   * also read ranges, wildcards and plain numbers.
+   */
+  private static final Pattern NOTATION =
+      Pattern.compile("(" + IPV4.pattern() + "|[0-9a-fA-F]*:[0-9a-fA-F:]+)(/[0-9]{1,3})?");
+
+  /** The IPv4 networks that are not routed on the internet, by RFC 1918 and RFC 6598. */
+  private static final List<String> PRIVATE_NETWORKS =
+      List.of("10.0.0.0/8", "100.64.0.0/10", "172.16.0.0/12", "192.168.0.0/16");
+
   private ImportedPrivateIps() {}
+
+  private static Optional<IPAddress> toAddress(String text) {
+    return Optional.of(text)
+        .filter(NOTATION.asMatchPredicate())
+        .map(valid -> new IPAddressString(valid).getAddress());
+  }
+
+  /**
+   * Returns the canonical form of an address or a network, which is the same for all of its
+   * spellings. Returns any other text unchanged.
+   */
+  public static String normalize(String text) {
+    return toAddress(text).map(IPAddress::toCanonicalString).orElse(text);
+  }
+
+  /** Returns whether the text is a network with a prefix length, such as {@code 10.0.0.0/8}. */
+  public static boolean isNetwork(String text) {
+    return toAddress(text).filter(IPAddress::isPrefixed).isPresent();
+  }
+
+  /** Returns whether a route's destination consists of exactly this address. */
+  public static boolean isHostRoute(String destination, String ip) {
+    return toAddress(destination)
+        .map(IPAddress::toPrefixBlock)
+        .flatMap(network -> toAddress(ip).filter(network::equals))
+        .isPresent();
+  }
 
   /**
    * Returns the canonical form of an IP address that is given without a prefix length. Returns
    * empty if the text is not an IP address, or is a link-local IPv6 address.
    */
   public static Optional<String> parse(String text) {
-    if (!text.matches("[0-9a-fA-F]*:[0-9a-fA-F:]+")) {
-      return Optional.of(text).filter(IPV4.asMatchPredicate());
-    }
-    return Optional.ofNullable(new IPAddressString(text).getAddress())
-        .filter(address -> !address.isLinkLocal())
+    return toAddress(text)
+        .filter(address -> !address.isPrefixed() && !(address.isIPv6() && address.isLinkLocal()))
         .map(IPAddress::toCanonicalString);
   }
 
@@ -97,7 +132,7 @@ public final class ImportedPrivateIps {
         remarks.reportLeftOut(
             0, ip + " on " + unsupportedDevices.getFirst(), UNSUPPORTED_DEVICE_REASON);
       } else if (bitLength(ip) == 32
-          && !ip.matches("(10|100|172\\.(1[6-9]|2[0-9]|3[01])|192\\.168)\\..*")) {
+          && PRIVATE_NETWORKS.stream().noneMatch(network -> networkContains(network, ip))) {
         remarks.reportLeftOut(
             0,
             ip,
@@ -127,12 +162,14 @@ public final class ImportedPrivateIps {
    */
   public static boolean isOutsideNodeSubnet(
       String ip, Set<String> nodeIps, Set<String> routeDestinations) {
-    String ipv4Regex = IPV4.pattern();
     return nodeIps.stream()
-            .anyMatch(node -> node.matches(ipv4Regex) && !networkContains(node + "/16", ip))
+            .anyMatch(node -> IPV4.matcher(node).matches() && !networkContains(node + "/16", ip))
         || routeDestinations.stream()
+            .flatMap(route -> toAddress(route).stream())
             .anyMatch(route ->
-                route.matches(ipv4Regex + "/(1[7-9]|2.|3[01])") && networkContains(route, ip));
+                route.isPrefixed()
+                    && route.getPrefixLength() > 16
+                    && toAddress(ip).filter(route.toPrefixBlock()::contains).isPresent());
   }
 
   private static boolean networkContains(String network, String ip) {

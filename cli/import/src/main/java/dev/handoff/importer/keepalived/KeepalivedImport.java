@@ -4,6 +4,7 @@ import dev.handoff.events.text.Durations;
 import dev.handoff.importer.draft.Field;
 import dev.handoff.importer.draft.ImportResult;
 import dev.handoff.importer.draft.ImportedNames;
+import dev.handoff.importer.draft.ImportedPrivateIps;
 import dev.handoff.importer.draft.ImportedPrograms;
 import dev.handoff.importer.draft.LinkDraft;
 import dev.handoff.importer.draft.NodeInterface;
@@ -164,6 +165,7 @@ public final class KeepalivedImport {
     return nodeConfig.takeChildren("vrrp_instance").stream()
         .map(instance ->
             instance.takeValue("unicast_src_ip", instance.takeValue("mcast_src_ip", "")))
+        .map(ImportedPrivateIps::normalize)
         .filter(ip -> !ip.isEmpty())
         .toList();
   }
@@ -231,7 +233,7 @@ public final class KeepalivedImport {
             .max(Comparator.comparingInt(List::size))
             .orElse(List.of())
             .stream()
-            .map(line -> line.word(0))
+            .map(line -> ImportedPrivateIps.normalize(line.word(0)))
             .filter(ip -> !vrrpSourceAddresses(first).contains(ip))
             .toList();
     List<String> missing =

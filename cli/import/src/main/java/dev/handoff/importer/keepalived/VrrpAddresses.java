@@ -82,8 +82,7 @@ final class VrrpAddresses {
   }
 
   private static String stripPrefixLength(String address) {
-    String ip = address.split("/", 2)[0];
-    return ImportedPrivateIps.parse(ip).orElse(ip);
+    return ImportedPrivateIps.normalize(address.split("/", 2)[0]);
   }
 
   /** Adds the address on one line of a VRRP instance's {@code virtual_ipaddress} block. */
@@ -280,14 +279,15 @@ final class VrrpAddresses {
   }
 
   private static String routeDestination(ShellCommand call) {
-    return call.optionValue("--destination-cidr-block")
-        + call.optionValue("--destination-ipv6-cidr-block")
-        + call.optionValue("--destination-prefix-list-id");
+    return ImportedPrivateIps.normalize(
+        call.optionValue("--destination-cidr-block")
+            + call.optionValue("--destination-ipv6-cidr-block")
+            + call.optionValue("--destination-prefix-list-id"));
   }
 
   private void addAwsRoute(ShellCommand call, Set<Directive> nodeConfigs) {
     String destination = routeDestination(call);
-    if (!destination.matches(IP + "/[0-9]{1,2}|[0-9a-f:]+:[0-9a-f]*/[0-9]{1,3}|pl-" + ID)) {
+    if (!ImportedPrivateIps.isNetwork(destination) && !destination.matches("pl-" + ID)) {
       reportUnknownOptionValue(call, "--destination-cidr-block");
     } else if (targetIdOf(call).isEmpty()) {
       reportRouteTargetIsNotNode(call, destination);
@@ -394,10 +394,17 @@ final class VrrpAddresses {
 
   private Map<String, String> privateIpsToAssign() {
     Map<String, String> assigned = new LinkedHashMap<>(privateIps);
-    assigned
-        .keySet()
-        .removeIf(ip -> routes.containsKey(ip + "/32") || publicAddresses.contains(ip));
+    assigned.keySet().removeIf(ip -> hasHostRoute(ip) || publicAddresses.contains(ip));
     return assigned;
+  }
+
+  private boolean hasHostRoute(String ip) {
+    return routes.keySet().stream().anyMatch(route -> ImportedPrivateIps.isHostRoute(route, ip));
+  }
+
+  private boolean isHostRouteOfPrivateIp(String destination) {
+    return privateIps.keySet().stream()
+        .anyMatch(ip -> ImportedPrivateIps.isHostRoute(destination, ip));
   }
 
   /**
@@ -420,9 +427,7 @@ final class VrrpAddresses {
                 Field.of("type", "route"),
                 Field.of("destination", Quoting.toYamlScalar(destination)),
                 Field.of("tables", tables.toString()),
-                Field.of(
-                    "loopback",
-                    Boolean.toString(destination.endsWith("/32") && hasPrivateIp(destination))))));
+                Field.of("loopback", Boolean.toString(isHostRouteOfPrivateIp(destination))))));
     resources.addAll(publicIps.values());
     return resources;
   }
