@@ -4,6 +4,7 @@ import dev.handoff.importer.draft.Remarks;
 import dev.handoff.importer.model.MalformedConfigurationException;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -79,6 +80,18 @@ final class Directive implements Remarks.Located {
   String takeValue(String keyword, String defaultValue) {
     List<Directive> found = takeChildren(keyword);
     return found.isEmpty() ? defaultValue : found.getLast().word(1);
+  }
+
+  /**
+   * Returns the keyword of the last line of this block that has one of these keywords, or an empty
+   * string if there is none. Marks all such lines as consumed.
+   */
+  String takeLastKeyword(String... keywords) {
+    return Stream.of(keywords)
+        .flatMap(keyword -> takeChildren(keyword).stream())
+        .max(Comparator.comparingInt(Directive::line))
+        .map(child -> child.word(0))
+        .orElse("");
   }
 
   /**

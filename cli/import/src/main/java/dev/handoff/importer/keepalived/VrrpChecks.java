@@ -10,12 +10,12 @@ import dev.handoff.importer.draft.Remarks;
 import dev.handoff.importer.model.MalformedConfigurationException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
@@ -40,6 +40,9 @@ final class VrrpChecks {
       Pattern.compile("(?:\\S*/)?(?:killall -0|pkill -0 -x|pidof|pgrep -x) (\\w[\\w.-]*)");
 
   private static final String SHELLS = "(ba|da|k|z)?sh";
+
+  private static final String REMOVE_WEIGHT_ADVICE =
+      ". If its failure should move the group, remove its weight and import again";
 
   /** The kind of test that a check performs: counting processes, or running a command. */
   private sealed interface CheckType {
@@ -135,10 +138,6 @@ final class VrrpChecks {
   private final List<String> locations = new ArrayList<>();
   private final Map<String, TrackedCheck> checks = new LinkedHashMap<>();
   private final Map<String, Set<Directive>> nodeConfigsByCheck = new HashMap<>();
-  private boolean hasIgnoredCheck;
-
-  /** The sum of the scores of the checks that have become probes. */
-  private int totalProbeScore;
 
   VrrpChecks(Remarks remarks, Source.Finder finder) {
     this.effects = new CheckEffects(remarks, finder);
@@ -177,12 +176,12 @@ final class VrrpChecks {
         }
         TrackedCheck check = parseCheck(found.getFirst(), trackLine, kind, stopsKeepalived);
         if (fixedPriority && kind.equals("script") && check.weight() != 0) {
-          hasIgnoredCheck = true;
           remarks.add(
-              Kind.NOT_NEEDED,
+              Kind.REVIEW,
               trackLine,
               trackLine.word(0),
-              "keepalived ignores a weighted script of an instance in a sync group or with priority 255");
+              "keepalived ignores a weighted script of an instance in a sync group or with priority 255"
+                  + REMOVE_WEIGHT_ADVICE);
         } else {
           addCheck(nodeConfig, trackLine.word(0), check);
           if (kind.equals("script")) {
@@ -313,25 +312,63 @@ final class VrrpChecks {
   }
 
   /**
+   * Marks each weighted check whose failure never takes the group from the preferred node,
+   * whichever other weighted checks have failed there. Call this method before {@link
+   * #convertWeightedChecksToProbes}.
+   */
+  void reportWeightsThatCannotMoveGroup(VrrpElection election) {
+    for (TrackedCheck check : checks.values()) {
+      if (check.weight() == 0 || (election.anyNodePreempts() && canTip(check, election.margin()))) {
+        continue;
+      }
+      String reason =
+          election.anyNodePreempts()
+              ? "the priorities differ by %d, and its weight of %d does not tip that, alone or together with other checks"
+                  .formatted(election.margin(), check.weight())
+              : "with nopreempt on every node, a weight takes the group from no owner";
+      remarks.add(
+          Kind.REVIEW,
+          check.definition(),
+          check.name(),
+          "it cannot move the group: " + reason + REMOVE_WEIGHT_ADVICE);
+    }
+  }
+
+  /**
+   * Returns whether some of the other checks can fail without exceeding the margin, so that the
+   * failure of this check then exceeds it.
+   */
+  private boolean canTip(TrackedCheck check, int margin) {
+    Set<Integer> sums = new HashSet<>(Set.of(0));
+    for (TrackedCheck other : checks.values()) {
+      if (!other.name().equals(check.name())) {
+        int weight = Math.abs(other.weight());
+        sums.addAll(sums.stream().map(sum -> sum + weight).filter(sum -> sum <= margin).toList());
+      }
+    }
+    return Collections.max(sums) + Math.abs(check.weight()) > margin;
+  }
+
+  /**
    * Converts the weighted checks into probes with location rules.
    *
    * <p>A weighted check remains a monitor only if it is the group's only check and its failure
    * always moves the group. If the group also has an unweighted check, a probe is needed, because
    * the weighted failure must be less severe than the unweighted one.
    *
-   * @param priorityGap the difference between the two highest node priorities
+   * @param margin the {@linkplain VrrpElection#margin margin} that a weight must exceed
    * @param mayExcludeNode whether a failed check may exclude a node, which requires that the group
    *     preempts and that its checks can pass on a backup
    */
   void convertWeightedChecksToProbes(
-      String group, int priorityGap, boolean mayExcludeNode, ImportedNames names) {
+      String group, int margin, boolean mayExcludeNode, ImportedNames names) {
     List<TrackedCheck> weighted =
         checks.values().stream().filter(check -> check.weight() != 0).toList();
     for (TrackedCheck check : weighted) {
       String name = check.name();
       String description = name + ": weight " + check.weight();
       int score = Math.abs(check.weight());
-      if (weighted.size() == 1 && checks.size() == 1 && mayExcludeNode && score > priorityGap) {
+      if (weighted.size() == 1 && checks.size() == 1 && mayExcludeNode && score > margin) {
         remarks.add(
             Kind.CHANGED,
             check.definition(),
@@ -352,7 +389,6 @@ final class VrrpChecks {
           "{type: location, group: %s, rule: \"%s = 1\", score: %d}"
               .formatted(Quoting.toYamlScalar(group), attribute, score));
       checks.remove(name);
-      totalProbeScore += score;
       remarks.add(
           Kind.CHANGED,
           check.definition(),
@@ -361,31 +397,6 @@ final class VrrpChecks {
               + attribute
               + " adds to a node's score while it passes, and 'fall' also stands for 'rise'");
     }
-  }
-
-  /**
-   * Returns the reason why no failed check can ever move the group, or empty if a check can move it
-   * or the group has no checks. Call this method after {@link #convertWeightedChecksToProbes}.
-   *
-   * @param priorityGap the difference between the two highest node priorities
-   */
-  Optional<String> ineffectiveChecksReason(int priorityGap, boolean preempts) {
-    // Report no problem if any check has not become a probe. That check has become a monitor or the
-    // group's 'follows' check, and either can move the group.
-    if (nodeConfigsByCheck.size() > probes.size()) {
-      return Optional.empty();
-    }
-    if (probes.isEmpty()) {
-      return hasIgnoredCheck ? Optional.of("keepalived ignores their weights") : Optional.empty();
-    }
-    if (!preempts) {
-      return Optional.of("with nopreempt, a weight takes the group from no owner");
-    }
-    return totalProbeScore > priorityGap
-        ? Optional.empty()
-        : Optional.of(
-            "their weights add up to %d, and the priorities differ by %d"
-                .formatted(totalProbeScore, priorityGap));
   }
 
   /**

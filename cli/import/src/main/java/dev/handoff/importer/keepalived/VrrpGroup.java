@@ -13,7 +13,6 @@ import dev.handoff.importer.draft.Remarks;
 import dev.handoff.importer.model.MalformedConfigurationException;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -32,12 +31,9 @@ final class VrrpGroup {
   private final VrrpAddresses addresses;
   private final VrrpChecks checks;
   private final NotifyScripts scripts;
-  private final Map<String, NodeRole> roles = new LinkedHashMap<>();
+  private final Map<String, VrrpRole> roles = new LinkedHashMap<>();
 
-  private long preemptDelaySeconds;
   private double advertSeconds;
-
-  private record NodeRole(Directive instance, int priority, boolean master, boolean preempts) {}
 
   VrrpGroup(String name, Remarks remarks, Source.Finder finder) {
     this.name = name;
@@ -51,12 +47,12 @@ final class VrrpGroup {
     return name;
   }
 
-  /**
-   * Returns the longest {@code preempt_delay} of the group's instances, or zero if no instance sets
-   * a delay.
-   */
+  /** Returns the longest {@code preempt_delay} of the group's nodes, or zero if no node waits. */
   Duration preemptDelay() {
-    return Duration.ofSeconds(preemptDelaySeconds);
+    return roles.values().stream()
+        .map(VrrpRole::preemptDelay)
+        .max(Duration::compareTo)
+        .orElseThrow();
   }
 
   /**
@@ -87,39 +83,22 @@ final class VrrpGroup {
   void addInstance(
       String node, Directive nodeConfig, Directive instance, boolean syncGroupIgnoresWeights)
       throws MalformedConfigurationException {
-    addChecksAndScripts(
-        nodeConfig,
-        instance,
-        syncGroupIgnoresWeights || instance.takeNumber("priority", 100) == 255);
+    VrrpRole role = VrrpRole.read(nodeConfig, instance);
+    addChecksAndScripts(nodeConfig, instance, syncGroupIgnoresWeights || role.hasFixedPriority());
     instance
         .takeBlockItems("virtual_ipaddress")
         .forEach(ip -> addresses.addVirtualIp(nodeConfig, instance, ip));
     instance
         .takeBlockItems("virtual_ipaddress_excluded")
         .forEach(ip -> addresses.addVirtualIp(nodeConfig, instance, ip));
-    boolean master = instance.takeValue("state", "BACKUP").equals("MASTER");
-    List<Directive> nopreempt = instance.takeChildren("nopreempt");
-    instance.takeChildren("preempt");
-    // Accept up to four digits and a fraction, because keepalived allows a preempt_delay of at most
-    // 1000 s, with fractions of a second.
-    String delay = instance.takeValue("preempt_delay", "0");
-    if (delay.matches("[0-9]{1,4}(\\.[0-9]+)?")) {
-      preemptDelaySeconds = Math.max(preemptDelaySeconds, Math.round(Double.parseDouble(delay)));
-    }
-    if (master && !nopreempt.isEmpty()) {
+    if (role.master() && !instance.takeChildren("nopreempt").isEmpty()) {
       remarks.add(
-          Kind.CHANGED,
-          nopreempt.getFirst(),
+          Kind.NOT_NEEDED,
+          instance.takeChildren("nopreempt").getFirst(),
           "nopreempt",
-          "it applies here, although keepalived needs state BACKUP for it");
+          "keepalived ignores it with state MASTER or priority 255");
     }
-    NodeRole role =
-        new NodeRole(
-            instance,
-            Math.clamp((long) instance.takeNumber("priority", 100), 1, 255),
-            master,
-            nopreempt.isEmpty());
-    NodeRole existingRole = roles.putIfAbsent(node, role);
+    VrrpRole existingRole = roles.putIfAbsent(node, role);
     if (existingRole != null
         && (existingRole.priority() != role.priority()
             || existingRole.preempts() != role.preempts())) {
@@ -168,34 +147,23 @@ final class VrrpGroup {
     NotifyScripts.Units scriptUnits = scripts.convert();
     addresses.bindElasticIps(nodes);
     addresses.checkAndDropFixedRoutes(roles.size(), nodeInterface);
-    List<NodeRole> ranked =
-        roles.values().stream().sorted(Comparator.comparingInt(role -> -role.priority())).toList();
-    NodeRole preferredRole = ranked.getFirst();
-    checks.reportChecksMissingOnSomeNodes(ranked.size());
+    VrrpElection election = VrrpElection.among(roles.values());
+    VrrpRole preferredRole = election.preferred();
+    checks.reportChecksMissingOnSomeNodes(roles.size());
     NotifyScripts.Units units =
         new NotifyScripts.Units(
             claimUnitsForGroup(scriptUnits.onOwner(), programs, preferredRole.instance()),
             claimUnitsForGroup(scriptUnits.everywhere(), programs, preferredRole.instance()));
     List<Field> groupFields = new ArrayList<>(checks.takeFollowsField());
     Map<String, List<Field>> services = convertUnitsToServices(units);
-    int priorityGap = ranked.size() > 1 ? preferredRole.priority() - ranked.get(1).priority() : 0;
     // Do not let a weighted check exclude a node if the check may depend on a unit or an address
     // that only the owner has. The check could then fail on every backup.
     boolean mayExcludeNode =
-        ranked.getLast().preempts()
+        election.roles().getLast().preempts()
             && scriptUnits.onOwner().isEmpty()
             && !checks.anyWeightedCheckMentions(addresses::hasPrivateIp);
-    checks.convertWeightedChecksToProbes(name, priorityGap, mayExcludeNode, names);
-    checks
-        .ineffectiveChecksReason(priorityGap, preferredRole.preempts())
-        .ifPresent(reason ->
-            remarks.add(
-                Kind.REVIEW,
-                preferredRole.instance(),
-                name,
-                "its checks can never move it: "
-                    + reason
-                    + ". If a failure should, remove that check's weight and import again"));
+    checks.reportWeightsThatCannotMoveGroup(election);
+    checks.convertWeightedChecksToProbes(name, election.margin(), mayExcludeNode, names);
     Map<String, List<Field>> resources = new LinkedHashMap<>();
     BiConsumer<String, List<Field>> addResource =
         (id, fields) -> resources.put(names.allocateNameForId(id, 0), fields);
@@ -218,9 +186,38 @@ final class VrrpGroup {
       return List.of();
     }
     names.register(name, new ImportedNames.SpecName(name, name, -1));
-    groupFields.add(Field.of("resource-stickiness", preferredRole.preempts() ? "0" : "INFINITY"));
+    groupFields.add(Field.of("resource-stickiness", election.anyNodePreempts() ? "0" : "INFINITY"));
+    addStickinessOnce(resources, election.leadAsStickiness());
+    reportMixedPreemption(election);
     groupFields.add(Field.of("resources", resources));
     return groupFields;
+  }
+
+  /**
+   * Gives a positive stickiness to the first resource that runs only on the owner. The group's own
+   * value is no substitute, because it counts once for each resource.
+   */
+  private static void addStickinessOnce(Map<String, List<Field>> resources, int stickiness) {
+    for (Map.Entry<String, List<Field>> resource : resources.entrySet()) {
+      if (stickiness > 0 && !resource.getValue().contains(Field.of("runs", "everywhere"))) {
+        List<Field> fields = new ArrayList<>(resource.getValue());
+        fields.add(Field.of("resource-stickiness", Integer.toString(stickiness)));
+        resource.setValue(fields);
+        return;
+      }
+    }
+  }
+
+  private void reportMixedPreemption(VrrpElection election) {
+    for (VrrpRole role : election.roles()) {
+      if (election.anyNodePreempts() && !role.preempts()) {
+        remarks.add(
+            Kind.CHANGED,
+            role.instance(),
+            name + ": nopreempt",
+            "another node preempts, so this node too takes over from an owner whose score falls below its own");
+      }
+    }
   }
 
   /**
@@ -273,18 +270,18 @@ final class VrrpGroup {
   }
 
   /**
-   * Returns the YAML of the group's location constraint for a node. The score is the node's VRRP
-   * priority.
+   * Returns the YAML of the group's location constraint for a node. The score follows from the
+   * node's VRRP priority.
    *
    * @param hasConfig whether the user supplied the node's keepalived.conf. If not, the priority is
    *     guessed.
    */
   String locationConstraintYaml(String node, boolean hasConfig) {
-    NodeRole role = roles.get(node);
-    NodeRole other = roles.values().iterator().next();
+    VrrpRole role = roles.get(node);
+    VrrpRole other = roles.values().iterator().next();
     String score =
         role != null
-            ? "" + role.priority()
+            ? "" + VrrpElection.among(roles.values()).scoreOf(role)
             : hasConfig ? "-INFINITY" : "" + (other.priority() + (other.master() ? -1 : 1));
     return "{type: location, group: %s, node: %s, score: %s}"
         .formatted(Quoting.toYamlScalar(name), Quoting.toYamlScalar(node), score);
