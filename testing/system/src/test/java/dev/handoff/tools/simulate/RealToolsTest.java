@@ -165,7 +165,7 @@ final class RealToolsTest {
         .mapToObj(children::item)
         .flatMap(child -> child instanceof Element element ? Stream.of(element) : Stream.empty())
         .sorted(
-            Comparator.comparing((Element element) -> kinds.indexOf(element.getTagName()))
+            Comparator.comparingInt((Element element) -> kinds.indexOf(element.getTagName()))
                 .thenComparing(element -> element.getAttribute("id")))
         .toList()
         .forEach(resources::appendChild);
