@@ -243,12 +243,13 @@ final class AccountLookup implements IdLookup {
             .toList();
     Map<String, String> installations = account.readInstallationTags(ids);
     for (String id : ids) {
-      if (!installations.getOrDefault(id, installation).equals(installation)) {
+      String owner = installations.getOrDefault(id, installation);
+      if (!owner.equals(installation)) {
         throw new InvalidInputException(
             ("%s belongs to the installation '%s', whose failovers would stop working; nothing was"
                     + " written\nAdd your group and nodes to the cluster.yaml of that installation, or run 'handoff init --add-cluster NAME' in its directory."
                     + " If it no longer exists, remove the tag 'handoff' from %1$s.")
-                .formatted(id, PlainText.line(installations.get(id), 100)));
+                .formatted(id, PlainText.line(owner, 100)));
       }
     }
   }
