@@ -101,6 +101,25 @@ final class OneTargetTest {
     assertTrue(result.err().contains("./deployment.json names api"), result::toString);
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "terraform.tfvars | name = \"staging\"                        | 2",
+        "terraform.tfvars | name = \"prod\"                           | 0",
+        "samconfig.toml   | parameter_overrides = [\"Name=staging\"]  | 2"
+      })
+  void aVariableIsComparedWithAProjectThatIsNotDeployedYet(String file, String text, int code)
+      throws IOException {
+    Files.delete(account.file("staging/shop/deployment.json"));
+    Files.createDirectory(account.file("staging/shop/vendor"));
+    Files.writeString(account.file("staging/shop/vendor/VERSION"), "1.0");
+    Files.writeString(account.file("staging/shop/" + file), text);
+    account.environment.put("HANDOFF_STACK", "prod");
+
+    assertEquals(code, account.run("staging/shop", "maintenance on").code());
+  }
+
   @Test
   void theSpecCanBeSavedOverTheDirectorysFile() throws IOException {
     Files.writeString(account.file("prod/api/cluster.yaml"), "");
@@ -123,7 +142,16 @@ final class OneTargetTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"history", "history --group web", "status --all", "failcount", "spec"})
+  @ValueSource(
+      strings = {
+        "history",
+        "history --group web",
+        "status --all",
+        "failcount",
+        "spec",
+        "clear web",
+        "destroy --yes"
+      })
   void aMistypedClusterIsAnError(String line) {
     Result result = account.run("prod/api", line + " --cluster shpo");
 

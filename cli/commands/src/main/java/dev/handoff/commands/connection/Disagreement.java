@@ -31,17 +31,28 @@ public record Disagreement(String sides, String remedy) {
                 remedy));
   }
 
+  /** Compares an installation with a project directory that has no deployment file yet. */
+  static Optional<Disagreement> ofNames(
+      DeploymentSource source, String projectName, String remedy) {
+    return source.deployment().name().equals(projectName)
+        ? Optional.empty()
+        : Optional.of(
+            new Disagreement(
+                "%s names %s, but this directory is for the installation %s"
+                    .formatted(source.name(), source.deployment().describeLocation(), projectName),
+                remedy));
+  }
+
   /** Compares the cluster of a deployment file, if it names one, with that of another file. */
-  static Optional<Disagreement> ofClusters(
-      DeploymentSource source, String otherFile, String otherCluster) {
+  public static Optional<Disagreement> ofClusters(
+      DeploymentSource source, String otherFile, String otherCluster, String remedy) {
     return source.cluster() == null || source.cluster().equals(otherCluster)
         ? Optional.empty()
         : Optional.of(
             new Disagreement(
                 "%s names the cluster %s, but %s names %s"
                     .formatted(source.name(), source.cluster(), otherFile, otherCluster),
-                "Choose one with --cluster %s or --cluster %s"
-                    .formatted(source.cluster(), otherCluster)));
+                remedy));
   }
 
   /**

@@ -253,19 +253,24 @@ public final class TargetOptions implements OptionSection {
     Optional<String> ofSpec = WorkingDirectory.findClusterOfSpec();
     Optional<String> ofLocalFile = WorkingDirectory.findDeployment().map(DeploymentSource::cluster);
     if (ofSpec.isPresent()) {
-      refuseOrWarn(
-          Disagreement.ofClusters(source, WorkingDirectory.SPEC_FILE, ofSpec.get()), purpose);
+      refuseOrWarn(compareClusters(source, WorkingDirectory.SPEC_FILE, ofSpec.get()), purpose);
     } else if (ofLocalFile.isPresent() && deployment == null) {
       // The option --deployment replaces ./deployment.json, but a variable may be a leftover.
       refuseOrWarn(
-          Disagreement.ofClusters(source, WorkingDirectory.DEPLOYMENT_FILE, ofLocalFile.get()),
-          purpose);
+          compareClusters(source, WorkingDirectory.DEPLOYMENT_FILE, ofLocalFile.get()), purpose);
     }
     return Optional.ofNullable(source.cluster())
         .or(() -> ofSpec)
         .or(() -> ofLocalFile)
         .or(WorkingDirectory::guessClusterOfSpec)
         .orElse(null);
+  }
+
+  private static Optional<Disagreement> compareClusters(
+      DeploymentSource source, String file, String clusterOfFile) {
+    String remedy =
+        "Choose one with --cluster %s or --cluster %s".formatted(source.cluster(), clusterOfFile);
+    return Disagreement.ofClusters(source, file, clusterOfFile, remedy);
   }
 
   /**
@@ -334,11 +339,18 @@ public final class TargetOptions implements OptionSection {
       throws NoControllerException, InvalidInputException {
     requireNoRunningLab(variable.toString(), variable.toOption());
     DeploymentSource source = requireCloudAndRegion(variable.read(installations, region));
-    String remedy = "Choose one with %s or %s".formatted(variable.toOption(), LOCAL_FILE_OPTION);
-    refuseOrWarn(
-        WorkingDirectory.findDeployment()
-            .flatMap(local -> Disagreement.ofInstallations(source, local, remedy)),
-        purpose);
+    Optional<DeploymentSource> local = WorkingDirectory.findDeployment();
+    if (local.isPresent()) {
+      String remedy = "Choose one with %s or %s".formatted(variable.toOption(), LOCAL_FILE_OPTION);
+      refuseOrWarn(Disagreement.ofInstallations(source, local.get(), remedy), purpose);
+    } else {
+      String remedy =
+          "Unset %s, or confirm it with %s".formatted(variable.name(), variable.toOption());
+      refuseOrWarn(
+          WorkingDirectory.findInstallationName()
+              .flatMap(name -> Disagreement.ofNames(source, name, remedy)),
+          purpose);
+    }
     return source;
   }
 

@@ -1,6 +1,7 @@
 package dev.handoff.commands.connection;
 
 import dev.handoff.commands.installation.DeploymentSource;
+import dev.handoff.commands.stack.SamConfig;
 import dev.handoff.config.SpecReader;
 import dev.handoff.config.SpecResult;
 import dev.handoff.ui.InvalidInputException;
@@ -8,8 +9,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * Reads what the current directory says about the target of a command. A missing or invalid file
@@ -22,6 +23,10 @@ final class WorkingDirectory {
 
   private static final Pattern CLUSTER_NAME_LINE =
       Pattern.compile("(?m)^['\"]?cluster['\"]? *: +['\"]?([A-Za-z0-9-]+)");
+
+  private static final Pattern TERRAFORM_NAME = Pattern.compile("(?m)^name *= *\"([^\"]+)\"");
+  private static final Pattern SAM_NAME =
+      Pattern.compile("(?m)^[^#\\n]*\\bName=[\"'\\\\]*([\\w-]+)");
 
   private WorkingDirectory() {}
 
@@ -51,9 +56,27 @@ final class WorkingDirectory {
    * only if nothing else names a cluster.
    */
   static Optional<String> guessClusterOfSpec() {
+    return findFirstMatch(resolve(SPEC_FILE), CLUSTER_NAME_LINE);
+  }
+
+  /**
+   * Returns the installation's name from the settings that {@code handoff init} wrote for Terraform
+   * or SAM, or empty if this is not such a directory. Unlike {@code deployment.json}, these files
+   * exist before the first deployment.
+   */
+  static Optional<String> findInstallationName() {
+    // The directory of an added cluster is clusters/NAME in the project.
+    return Stream.of(resolve("."), resolve("../.."))
+        .filter(project -> Files.exists(project.resolve("vendor/VERSION")))
+        .findFirst()
+        .flatMap(project ->
+            findFirstMatch(project.resolve("terraform.tfvars"), TERRAFORM_NAME)
+                .or(() -> findFirstMatch(project.resolve(SamConfig.FILE), SAM_NAME)));
+  }
+
+  private static Optional<String> findFirstMatch(Path file, Pattern pattern) {
     try {
-      Matcher name = CLUSTER_NAME_LINE.matcher(Files.readString(resolve(SPEC_FILE)));
-      return name.find() ? Optional.of(name.group(1)) : Optional.empty();
+      return pattern.matcher(Files.readString(file)).results().findFirst().map(m -> m.group(1));
     } catch (IOException _) {
       return Optional.empty();
     }

@@ -268,11 +268,12 @@ public final class EnrollCommand extends BaseCommand {
    */
   private void checkTarget(DeploymentSource source, ClusterSpec spec)
       throws InvalidInputException, IOException, NoControllerException {
-    if (!command.commandLine().getParseResult().hasMatchedOption("--directory")) {
+    if (!hasDirectoryOption()) {
       for (TargetVariable variable : TargetVariable.listSetIn(environment)) {
         DeploymentSource other = variable.read(installations, null);
         String remedy = "Unset %s, or confirm this directory with -C .".formatted(variable.name());
         refuseIfPresent(Disagreement.ofInstallations(other, source, remedy));
+        refuseIfPresent(Disagreement.ofClusters(other, "cluster.yaml", spec.cluster(), remedy));
       }
     }
     try (Installation installation = installations.open(source.deployment())) {
@@ -283,6 +284,10 @@ public final class EnrollCommand extends BaseCommand {
     }
   }
 
+  private boolean hasDirectoryOption() {
+    return command.commandLine().getParseResult().hasMatchedOption("--directory");
+  }
+
   private static void refuseIfPresent(Optional<Disagreement> disagreement)
       throws InvalidInputException {
     if (disagreement.isPresent()) {
@@ -290,7 +295,7 @@ public final class EnrollCommand extends BaseCommand {
     }
   }
 
-  private static void requireDestroyed(Installation installation, String cluster)
+  private void requireDestroyed(Installation installation, String cluster)
       throws InvalidInputException, IOException {
     Reading reading = installation.store().read(cluster);
     if (reading instanceof Reading.Unreadable unreadable) {
@@ -299,9 +304,12 @@ public final class EnrollCommand extends BaseCommand {
               .formatted(cluster, unreadable.detail()));
     }
     if (reading instanceof Reading.Found found && found.record().deletion() == null) {
+      // Without these options, destroy would act on the cluster of the current directory.
+      String target =
+          hasDirectoryOption() ? " --deployment " + deploymentPath() + " --cluster " + cluster : "";
       throw new InvalidInputException(
-          "nothing was changed: cluster %s (%s) still exists, and cannot fail over without its beacons. Run 'handoff destroy' first, or name the node that you want to remove."
-              .formatted(cluster, installation.describeLocation()));
+          "nothing was changed: cluster %s (%s) still exists, and cannot fail over without its beacons. Run 'handoff destroy%s' first, or name the node that you want to remove."
+              .formatted(cluster, installation.describeLocation(), target));
     }
   }
 

@@ -75,6 +75,11 @@ public record AwsDeployment(
   }
 
   @Override
+  public String name() {
+    return tables;
+  }
+
+  @Override
   public CloudName cloud() {
     return CloudName.aws;
   }

@@ -20,6 +20,9 @@ public sealed interface Deployment permits AwsDeployment, OciDeployment {
         : AwsDeployment.fromJson(object);
   }
 
+  /** Returns the installation's name, which is unique within its account and region. */
+  String name();
+
   CloudName cloud();
 
   String region();

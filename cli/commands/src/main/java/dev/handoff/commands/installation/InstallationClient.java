@@ -76,7 +76,15 @@ public final class InstallationClient implements ClusterClient {
             ? checkNameUniqueIgnoringCase(spec.cluster())
             : "";
     return switch (installation.invoke(buildOperatorEvent(cluster, command))) {
-      case InvocationResult.Answered answered -> parseReply(answered.payload()) + note;
+      case InvocationResult.Answered answered -> {
+        try {
+          yield parseReply(answered.payload()) + note;
+        } catch (ClusterClientException e) {
+          throw e.isRefused() && !(command instanceof OperatorCommand.Apply)
+              ? findMistypedCluster(cluster).orElse(e)
+              : e;
+        }
+      }
       case InvocationResult.NotInvoked notInvoked ->
           throw new ClusterClientException(notInvoked.reason(), Kind.UNREACHABLE);
       case InvocationResult.Indeterminate indeterminate ->
@@ -370,6 +378,28 @@ public final class InstallationClient implements ClusterClient {
     }
   }
 
+  /** Returns an error that suggests other names, if there are clusters but none has this name. */
+  private Optional<ClusterClientException> findMistypedCluster(String cluster) {
+    try {
+      List<String> all = listClusterNames();
+      return all.isEmpty() || !(installation.store().read(cluster) instanceof Reading.Absent)
+          ? Optional.empty()
+          : Optional.of(unknownClusterError(cluster, all));
+    } catch (ClusterClientException _) {
+      return Optional.empty();
+    }
+  }
+
+  private static ClusterClientException unknownClusterError(String cluster, List<String> all) {
+    return new ClusterClientException(
+        all.isEmpty()
+            ? "there is no cluster '%s' yet; 'handoff apply cluster.yaml' creates it"
+                .formatted(cluster)
+            : "there is no cluster '%s': %s (--cluster NAME chooses one, and so does a cluster's directory)"
+                .formatted(cluster, Suggestion.describeAlternatives(cluster, all)),
+        true);
+  }
+
   private ClusterRecord readClusterRecord(String cluster) throws ClusterClientException {
     return readExistingCluster(cluster).record();
   }
@@ -379,15 +409,7 @@ public final class InstallationClient implements ClusterClient {
       case Reading.Found found -> found;
       case Reading.Unreadable unreadable ->
           throw new ClusterClientException(unreadable.detail(), false);
-      case Reading.Absent _ ->
-          throw new ClusterClientException(
-              listClusterNames().isEmpty()
-                  ? "there is no cluster '%s' yet; 'handoff apply cluster.yaml' creates it"
-                      .formatted(cluster)
-                  : "there is no cluster '%s': %s (--cluster NAME chooses one, and so does a cluster's directory)"
-                      .formatted(
-                          cluster, Suggestion.describeAlternatives(cluster, listClusterNames())),
-              true);
+      case Reading.Absent _ -> throw unknownClusterError(cluster, listClusterNames());
     };
   }
 

@@ -172,7 +172,8 @@ final class EnrollCommandTest {
 
     enroll("", "--remove");
 
-    assertTrue(output.toString().contains("Run 'handoff destroy' first"), output::toString);
+    assertTrue(
+        output.toString().contains("deployment.json --cluster shop' first"), output::toString);
     assertFalse(Files.exists(folder.resolve("calls")));
   }
 
@@ -197,9 +198,12 @@ final class EnrollCommandTest {
     assertFalse(Files.exists(folder.resolve("calls")));
   }
 
-  @Test
-  void onlyTheDirectoryOptionOverridesAVariableThatNamesAnotherInstallation() throws IOException {
-    account.environment.put("HANDOFF_STACK", "staging");
+  @ParameterizedTest
+  @CsvSource({"staging/shop, installation staging", "prod/api, the cluster api"})
+  void onlyTheDirectoryOptionOverridesAVariableThatNamesAnotherTarget(String other, String named)
+      throws IOException {
+    account.environment.put(
+        "HANDOFF_DEPLOYMENT", folder + "/account/" + other + "/deployment.json");
     assertEquals(ExitCode.DONE, enroll(UP_TO_DATE), output::toString);
 
     // A test cannot change the current directory, so it changes the option's default.
@@ -208,7 +212,7 @@ final class EnrollCommandTest {
         .setErr(new PrintWriter(output))
         .execute();
 
-    assertTrue(output.toString().contains("Unset HANDOFF_STACK"), output::toString);
+    assertTrue(output.toString().contains("names " + named), output::toString);
   }
 
   @Test
