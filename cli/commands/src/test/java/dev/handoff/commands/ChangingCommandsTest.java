@@ -31,6 +31,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Runs every command that sends a request to the controller with an ambiguous target, a lost reply
@@ -178,12 +179,24 @@ final class ChangingCommandsTest {
   }
 
   @ParameterizedTest
-  @EnumSource
+  @EnumSource(mode = EnumSource.Mode.MATCH_NONE, names = "APPLY.*")
   void theAdviceAfterALostReplyRepeatsNoEffect(Row row) throws IOException {
     SimulatedAccount account = prepare(row);
     account.network = ChangingCommandsTest::loseReply;
 
     followsAdviceToTheSameState(row, account, "it is not known whether the command took effect");
+  }
+
+  @ParameterizedTest
+  @EnumSource(mode = EnumSource.Mode.MATCH_ALL, names = "APPLY.*")
+  void applyLearnsFromTheRecordWhatALostReplyWouldHaveSaid(Row row) throws IOException {
+    SimulatedAccount account = prepare(row);
+    account.network = ChangingCommandsTest::loseReply;
+
+    succeeds(account.run(SHOP, row.line));
+
+    assertEquals(List.of(SHOP), account.requests);
+    assertEquals(undisturbedState(row), describeState(account));
   }
 
   @ParameterizedTest
@@ -282,7 +295,64 @@ final class ChangingCommandsTest {
   }
 
   @Test
+  void aRefusedSpecIsTakenBackAlthoughItsReplyWasLost() throws IOException {
+    SimulatedAccount account = prepareRefusedSpec();
+    account.network =
+        deliver -> {
+          account.network = Supplier::get;
+          return loseReply(deliver);
+        };
+
+    assertEquals(ExitCode.FAILED, account.run(SHOP, "apply ~/changed.yaml --yes").code());
+
+    assertEquals(SimulatedAccount.SPEC.formatted("shop"), account.run(SHOP, "spec").out());
+  }
+
+  @Test
   void aRepeatedApplySaysWhyItCannotRestoreTheFormerSpec() throws IOException {
+    SimulatedAccount account = prepareRefusedSpec();
+    failStoreAfterTheNextRequest(account, Duration.ofMinutes(2));
+    account.run(SHOP, "apply ~/changed.yaml --yes");
+    account.passAMinute();
+    account.passAMinute();
+
+    Result result = account.run(SHOP, "apply ~/changed.yaml --yes");
+
+    assertTrue(result.lastLine().contains("already stored before this command"), result::toString);
+  }
+
+  @Test
+  void aDrillThatTimesOutSaysThatItsMoveRemains() throws IOException {
+    Result result = prepare(Row.DRILL).run(SHOP, "drill web --back --timeout 1s");
+
+    assertEquals(ExitCode.FAILED, result.code(), result::toString);
+    assertEquals("handoff clear web node-b", advisedCommand(result));
+  }
+
+  @Test
+  void aSuggestedCommandComesWithTheOptionsThatSelectedTheTarget() throws IOException {
+    SimulatedAccount account = prepare(Row.DRILL);
+    succeeds(account.run(SHOP, "move web node-a"));
+
+    Result result = account.run("staging/shop", "drill web --stack prod");
+
+    assertTrue(result.err().contains("'handoff clear web node-a'"), result::toString);
+    assertTrue(result.err().contains("also need --stack prod"), result::toString);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"move web --yes", "ban web --yes"})
+  void aConfirmedCommandIsSentAlthoughTheStoreCannotBeRead(String line) throws IOException {
+    SimulatedAccount account = prepare(Row.MOVE);
+    account.failStoreFor(OUTAGE);
+
+    Result result = account.run(SHOP, line);
+
+    assertEquals(List.of(SHOP), account.requests);
+    assertEquals("handoff status", advisedCommand(result));
+  }
+
+  private SimulatedAccount prepareRefusedSpec() throws IOException {
     SimulatedAccount account = prepare(Row.APPLY);
     Files.writeString(
         account.file("changed.yaml"),
@@ -290,14 +360,7 @@ final class ChangingCommandsTest {
             .formatted("shop")
             .replace("unit: httpd", "unit: httpd, stop-timeout: 7s"));
     List.of("node-a", "node-b").forEach(node -> account.cluster(SHOP).refusePlans(node, "no"));
-    account.network = ChangingCommandsTest::loseReply;
-    String advised = advisedCommand(account.run(SHOP, "apply ~/changed.yaml --yes"));
-    account.network = Supplier::get;
-    account.passAMinute();
-
-    Result result = account.run(SHOP, advised);
-
-    assertTrue(result.lastLine().contains("already stored before this command"), result::toString);
+    return account;
   }
 
   private static Consumer<SimulatedAccount> after(String line) {

@@ -20,7 +20,8 @@ record ApplyAdvice(CommandText text, ClusterSpec spec, boolean hasClusterOption)
     return restoresFormerSpec(request)
         ? "The nodes have refused the spec, and the former one was being restored. To see which is live, run: "
             + forSameCluster("spec")
-        : "To make sure, run: " + text.repeat();
+        : "If it did, the spec stays even if the nodes refuse it; in that case, apply the former spec. To make sure, run: "
+            + text.repeat();
   }
 
   @Override

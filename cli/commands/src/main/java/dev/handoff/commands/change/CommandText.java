@@ -38,6 +38,13 @@ public record CommandText(CommandLine running) {
     return join(Stream.of(Stream.of(words.split(" ", -1)), givenOptions(this::isConnectionOption)));
   }
 
+  /** Returns the running command's connection options, or an empty string if it has none. */
+  String connectionOptions() {
+    return givenOptions(this::isConnectionOption)
+        .map(CommandText::quoteForShell)
+        .collect(Collectors.joining(" "));
+  }
+
   private boolean isConnectionOption(OptionSpec option) {
     return running.getCommandSpec().mixins().values().stream()
         .filter(mixin -> mixin.userObject() instanceof TargetOptions)

@@ -2,6 +2,7 @@ package dev.handoff.commands.drill;
 
 import dev.handoff.controller.port.Time;
 import dev.handoff.controller.record.ClusterRecord;
+import dev.handoff.controller.record.RuntimeConstraint;
 import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.JournalEntry;
 import dev.handoff.events.OperatorCommand;
@@ -125,13 +126,27 @@ public final class Drill {
    * and a drill that fails or is interrupted could not put it back.
    */
   private List<String> describeManualMoves(ClusterRecord record, String group) {
-    return record.constraints().stream()
-        .filter(constraint -> constraint.group().equals(group) && constraint.kind().isMove())
-        .filter(move -> !move.isExpired(time.now()))
+    return manualMoves(record, group)
         .map(move ->
             "the drill would replace a manual move of %s; remove that first with '%s'"
                 .formatted(group, move.undoCommand()))
         .toList();
+  }
+
+  private Stream<RuntimeConstraint> manualMoves(ClusterRecord record, String group) {
+    return record.constraints().stream()
+        .filter(constraint -> constraint.group().equals(group) && constraint.kind().isMove())
+        .filter(move -> !move.isExpired(time.now()));
+  }
+
+  /**
+   * Returns the node to which the drill's move still binds the group, or empty if the controller
+   * has withdrawn that move, as it does after a rollback.
+   *
+   * @throws ClusterClientException if the cluster's state cannot be read
+   */
+  Optional<String> findRemainingMove(Exercise exercise) throws ClusterClientException {
+    return manualMoves(client.record(), exercise.group()).map(RuntimeConstraint::node).findFirst();
   }
 
   private static GroupView requireGroup(ClusterView view, ClusterSpec spec, String groupOrResource)

@@ -118,8 +118,8 @@ public final class DrillCommand extends BaseCommand {
           output + ": it cannot be written; no drill, and nothing was changed");
     }
     try (ClusterClient client = connection.openToChange()) {
-      var advice = new DrillAdvice(new CommandText(command.commandLine()));
-      return new TrackedChange(client, time, command.commandLine(), advice).run(this::checkAndRun);
+      return new TrackedChange(client, time, command.commandLine(), advice())
+          .run(this::checkAndRun);
     }
   }
 
@@ -131,34 +131,52 @@ public final class DrillCommand extends BaseCommand {
         "checked  %s is served by %s; %s can take over; %d nodes are online"
             .formatted(exercise.group(), exercise.from(), exercise.to(), exercise.onlineNodes()));
     URI calledUrl = url == null ? exercise.url() : url;
-    if (calledUrl == null) {
-      print("client   none; use --url URL to measure the downtime");
-      runDrill(client, drill, exercise, null);
-    } else {
-      try (SteadyCaller caller = SteadyCaller.start(new UrlCall(calledUrl))) {
-        runDrill(client, drill, exercise, requireSteadyResponses(caller.outageLog(), calledUrl));
+    try {
+      if (calledUrl == null) {
+        print("client   none; use --url URL to measure the downtime");
+        runDrill(client, drill, exercise, null);
+      } else {
+        try (SteadyCaller caller = SteadyCaller.start(new UrlCall(calledUrl))) {
+          runDrill(client, drill, exercise, requireSteadyResponses(caller.outageLog(), calledUrl));
+        }
       }
+    } catch (ClusterClientException e) {
+      String node = e.isRefused() ? drill.findRemainingMove(exercise).orElse(null) : null;
+      throw node == null
+          ? e
+          : new ClusterClientException(
+              e.getMessage() + "\n" + advice().describeRemainingMove(exercise.group(), node),
+              e.kind());
     }
     return ExitCode.DONE;
+  }
+
+  private DrillAdvice advice() {
+    return new DrillAdvice(new CommandText(command.commandLine()));
   }
 
   /** What a drill says if it ends early. It sends moves to a named node, and then a clear. */
   private record DrillAdvice(CommandText text) implements TrackedChange.Advice {
     @Override
     public String afterLostReply(OperatorCommand request) {
-      return "The drill has ended. To finish its last step, run: "
-          + text.forSameTarget(request.describe());
+      String lifetime =
+          request instanceof OperatorCommand.Move
+              ? ", and nothing clears its move, which expires after 10 minutes"
+              : "";
+      return "The drill has ended%s. To finish the interrupted step, run: %s"
+          .formatted(lifetime, text.forSameTarget(request.describe()));
     }
 
     @Override
     public String afterAcceptance(OperatorCommand request) {
       return request instanceof OperatorCommand.Move move
-          ? "the drill has ended after moving %s to %s, and that move is in force for 10 minutes. To end it earlier, run: %s"
-              .formatted(
-                  move.group(),
-                  move.node(),
-                  text.forSameTarget("clear " + move.group() + " " + move.node()))
+          ? describeRemainingMove(move.group(), String.valueOf(move.node()))
           : "the group is back, and the drill has left nothing to undo";
+    }
+
+    String describeRemainingMove(String group, String node) {
+      return "the drill has ended after moving %s to %s, and does not move it again. That move is in force for 10 minutes. To end it earlier, run: %s"
+          .formatted(group, node, text.forSameTarget("clear " + group + " " + node));
     }
   }
 
@@ -212,8 +230,9 @@ public final class DrillCommand extends BaseCommand {
     }
     if (!served) {
       throw new ClusterClientException(
-          "a client of %s was not served steadily again. The group is now on %s; see 'handoff status'"
-              .formatted(exercise.group(), back ? exercise.from() : exercise.to()),
+          "a client of "
+              + exercise.group()
+              + " was not served steadily again; see 'handoff status'",
           true);
     }
     print(

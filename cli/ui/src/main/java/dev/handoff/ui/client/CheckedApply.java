@@ -58,7 +58,7 @@ public record CheckedApply(
    */
   public void run(OperatorCommand.Apply apply) throws ClusterClientException {
     Optional<PreviousState> previous = readPreviousState();
-    replies.accept(cluster.operate(apply));
+    replies.accept(send(apply, previous));
     String text = apply.text();
     if (previous.isEmpty() || text == null) {
       return;
@@ -88,6 +88,27 @@ public record CheckedApply(
     refusals.forEach(refusal -> warnings.accept(refusal.describe()));
     for (String node : nodesYetToRespond(record, List.of())) {
       warnings.accept(node + " has not accepted the spec yet; see 'handoff status'");
+    }
+  }
+
+  /**
+   * Sends the spec, and returns the reply. If the reply is lost but the record shows the spec, the
+   * apply goes on. A second run could not restore the previous spec, which only this run has read.
+   */
+  private String send(OperatorCommand.Apply apply, Optional<PreviousState> previous)
+      throws ClusterClientException {
+    try {
+      return cluster.operate(apply);
+    } catch (ClusterClientException e) {
+      String text = apply.text();
+      if (e.kind() == Kind.OUTCOME_UNKNOWN
+          && text != null
+          && previous.filter(state -> !state.record().isAppliedFrom(text)).isPresent()
+          && cluster.record().isAppliedFrom(text)) {
+        warnings.accept("the controller's reply was lost: " + e.getMessage());
+        return "applied: the cluster has this spec";
+      }
+      throw e;
     }
   }
 

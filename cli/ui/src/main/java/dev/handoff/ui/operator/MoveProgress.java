@@ -68,9 +68,17 @@ public final class MoveProgress {
    */
   public String sendCommand() throws ClusterClientException {
     if (command instanceof OperatorCommand.Move move && move.node() == null) {
-      ClusterRecord before = client.record();
-      nodeToLeave =
-          before.spec().groupOf(move.group()).map(g -> before.group(g.name()).owner()).orElse(null);
+      try {
+        ClusterRecord before = client.record();
+        nodeToLeave =
+            before
+                .spec()
+                .groupOf(move.group())
+                .map(g -> before.group(g.name()).owner())
+                .orElse(null);
+      } catch (ClusterClientException _) {
+        // Send the move anyway. The controller may reach a store that this machine cannot read.
+      }
     }
     return client.operate(command);
   }

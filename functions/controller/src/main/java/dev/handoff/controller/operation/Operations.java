@@ -152,7 +152,7 @@ public final class Operations {
       case OperatorCommand.Apply apply
           when apply.replaces() != null && !apply.replaces().equals(record.specFingerprint()) ->
           new Refused(
-              "this spec was not applied, because the cluster was changed in the meantime; 'handoff spec' shows its spec");
+              "this spec was not applied, because the cluster was changed in the meantime; compare with 'handoff spec', and apply again");
       case OperatorCommand.Apply apply ->
           recordSpecText(
               recordConsentToStopCopies(
