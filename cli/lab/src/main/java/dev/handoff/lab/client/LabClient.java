@@ -94,6 +94,14 @@ public final class LabClient implements ClusterClient {
     return "a lab on this machine";
   }
 
+  /** Does not read the record, so that it also works after the cluster is destroyed. */
+  @Override
+  public String describeTarget() throws ClusterClientException {
+    return endpoint.cluster().isEmpty()
+        ? ClusterClient.super.describeTarget()
+        : "cluster %s (%s)".formatted(endpoint.cluster(), describeLocation());
+  }
+
   private String sendRequest(String method, String path, @Nullable String body)
       throws ClusterClientException {
     try {

@@ -109,13 +109,13 @@ public interface ClusterClient extends AutoCloseable {
   String describeLocation();
 
   /**
-   * Returns the cluster's name and location, so that the operator can check what a command is about
-   * to change.
+   * Returns the cluster's location and, if it is known, its name, so that the operator can check
+   * what a command is about to change.
    *
    * @throws ClusterClientException if the cluster's name cannot be determined
    */
   default String describeTarget() throws ClusterClientException {
-    return "cluster %s (%s)".formatted(record().spec().cluster(), describeLocation());
+    return "the cluster (" + describeLocation() + ")";
   }
 
   @Override
