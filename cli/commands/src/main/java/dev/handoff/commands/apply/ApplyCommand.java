@@ -1,6 +1,7 @@
 package dev.handoff.commands.apply;
 
 import dev.handoff.commands.change.CommandText;
+import dev.handoff.commands.change.Confirmation;
 import dev.handoff.commands.change.TrackedChange;
 import dev.handoff.commands.connection.TargetOptions;
 import dev.handoff.commands.connection.TargetOptions.NoControllerException;

@@ -1,5 +1,6 @@
 package dev.handoff.commands.apply;
 
+import dev.handoff.commands.change.Confirmation;
 import dev.handoff.controller.port.Time;
 import dev.handoff.controller.record.Assignment;
 import dev.handoff.controller.record.ClusterRecord;

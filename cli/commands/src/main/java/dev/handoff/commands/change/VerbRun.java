@@ -1,6 +1,5 @@
 package dev.handoff.commands.change;
 
-import dev.handoff.commands.apply.Confirmation;
 import dev.handoff.commands.connection.TargetOptions;
 import dev.handoff.commands.connection.TargetOptions.NoControllerException;
 import dev.handoff.controller.port.Time;

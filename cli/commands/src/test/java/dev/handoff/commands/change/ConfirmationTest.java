@@ -1,4 +1,4 @@
-package dev.handoff.commands.apply;
+package dev.handoff.commands.change;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;

@@ -1,4 +1,4 @@
-package dev.handoff.commands.apply;
+package dev.handoff.commands.change;
 
 import dev.handoff.controller.operation.ApplyPreview;
 import dev.handoff.events.OperatorCommand;
@@ -25,7 +25,7 @@ public final class Confirmation {
    * @throws InvalidInputException if the operator does not agree, or cannot be asked
    * @throws ClusterClientException if the cluster's state cannot be read
    */
-  public static OperatorCommand obtainConsent(
+  static OperatorCommand obtainConsent(
       ClusterClient cluster, OperatorCommand command, PrintWriter out)
       throws InvalidInputException, ClusterClientException {
     ApplyPreview preview = cluster.preview(command);
@@ -39,7 +39,7 @@ public final class Confirmation {
   }
 
   /** Returns a supplier that reads one line from the terminal, or null if there is no terminal. */
-  static @Nullable Supplier<@Nullable String> terminalReader() {
+  public static @Nullable Supplier<@Nullable String> terminalReader() {
     Console console =
         Optional.ofNullable(System.console()).filter(Console::isTerminal).orElse(null);
     return console == null ? null : console::readLine;
@@ -55,7 +55,7 @@ public final class Confirmation {
    *     supplier itself is null if there is no terminal
    * @throws InvalidInputException if the operator does not agree, or cannot be asked
    */
-  static void requireConsent(
+  public static void requireConsent(
       ApplyPreview preview,
       String target,
       Supplier<String> previewText,
@@ -77,7 +77,7 @@ public final class Confirmation {
   }
 
   /** Returns whether the operator answers a question with yes. */
-  static boolean askYesOrNo(
+  public static boolean askYesOrNo(
       String question, Supplier<@Nullable String> lineReader, PrintWriter out) {
     out.print(question + " [y/N] ");
     out.flush();

@@ -1,0 +1,4 @@
+@NullMarked
+package dev.handoff.commands.change;
+
+import org.jspecify.annotations.NullMarked;
