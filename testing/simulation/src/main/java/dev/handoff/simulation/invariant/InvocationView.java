@@ -14,7 +14,8 @@ import java.util.Optional;
  * @param begunNanos when the invocation began, in nanoseconds of virtual time
  * @param recordVersion the version of the record that the invocation last read or committed, or
  *     zero if there is no record or the state store did not answer
- * @param readings the result of the invocation's latest read of each node's heartbeat, by node name
+ * @param readings the result of the invocation's latest read of each node's heartbeat, by node
+ *     name. The extra read before a power-off appears only in the view of that power-off
  */
 public record InvocationView(
     long invocationNumber, long begunNanos, long recordVersion, Map<String, NodeReading> readings) {

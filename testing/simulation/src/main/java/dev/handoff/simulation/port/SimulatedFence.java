@@ -1,9 +1,11 @@
 package dev.handoff.simulation.port;
 
 import dev.handoff.controller.port.Fence;
+import dev.handoff.controller.port.NodeChannel.NodeReading;
 import dev.handoff.events.spec.NodeSpec;
 import dev.handoff.simulation.fault.FaultKind;
 import dev.handoff.simulation.invariant.Fact;
+import java.util.Map;
 import java.util.function.BooleanSupplier;
 
 /** The power switch as a function sees it: off is what the cloud confirms, later. */
@@ -15,8 +17,22 @@ final class SimulatedFence implements Fence {
     this.function = function;
   }
 
+  /**
+   * {@inheritDoc}
+   *
+   * <p>The function reads the heartbeats again before the call, but that read decides only this
+   * power-off. Its view therefore returns to the earlier read afterwards, on which the rest of its
+   * decision rests, such as the address moves of other groups.
+   */
   @Override
   public Fenced powerOff(NodeSpec node, BooleanSupplier current) {
+    Map<String, NodeReading> readingsOfDecision = function.view().readings();
+    Fenced result = requestPowerOff(node, current);
+    function.observe(readingsOfDecision);
+    return result;
+  }
+
+  private Fenced requestPowerOff(NodeSpec node, BooleanSupplier current) {
     CloudAttempt call = new CloudAttempt(function, "power-off");
     if (!current.getAsBoolean()) {
       return new Fenced.NotYet("the call was withdrawn");
