@@ -49,7 +49,9 @@ record NewOwnerHealth(
     OUTSIDE_CHECK,
     /** The node has rebooted and is already sending heartbeats again. */
     NEW_BOOT,
-    /** Any other failure, such as a failed service or an unreachable node. */
+    /** The node is unreachable, is shutting down, or has shut down. */
+    NODE_DOWN,
+    /** Any other failure, such as a failed service. */
     OTHER
   }
 
@@ -77,7 +79,8 @@ record NewOwnerHealth(
   Optional<Failure> findFailure() {
     LivenessVerdict verdict = liveness.verdictOf(node);
     if (verdict instanceof LivenessVerdict.Unreachable unreachable) {
-      return createFailure(now.minus(unreachable.unreachableFor()), node + " became unreachable");
+      Instant lostAt = now.minus(unreachable.unreachableFor());
+      return Optional.of(new Failure(lostAt, node + " became unreachable", Source.NODE_DOWN));
     }
     if (verdict == null || verdict.isOffline() || verdict.isShuttingDown()) {
       // Date the failure back to the start of the shutdown, because the node sends its last
@@ -87,7 +90,8 @@ record NewOwnerHealth(
               .flatMap(LivenessVerdict::lastBeat)
               .map(beat -> beat.beacon().shutdownTook())
               .orElse(Duration.ZERO);
-      return createFailure(now.minus(shutdownDuration), node + " shut down");
+      return Optional.of(
+          new Failure(now.minus(shutdownDuration), node + " shut down", Source.NODE_DOWN));
     }
     // Report a refused address move only if this node replaces an earlier target that has failed.
     // FailedSwitchovers handles a refusal for the first target, by keeping the group on its

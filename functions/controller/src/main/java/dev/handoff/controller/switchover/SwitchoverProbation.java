@@ -159,6 +159,9 @@ public record SwitchoverProbation(
       return next;
     }
     var failedTakeover = new TakeoverReadiness.FailedTakeover(now, failure.description(), true);
+    ClusterRecord withFailbackBlocked =
+        next.withReadiness(
+            node, group.name(), readiness -> readiness.withFailedTakeover(failedTakeover));
     return switch (failure.source()) {
       // Add no ban, because the recorded failure of the outside check already keeps the group away
       // until the check passes.
@@ -166,12 +169,13 @@ public record SwitchoverProbation(
       // Ban a rebooted node for only a second, which is enough to start the rollback. A reboot
       // normally clears this kind of ban, and this node has already rebooted.
       case NEW_BOOT -> banNode(next, node, now.plusSeconds(1));
+      // Add no ban, because placement avoids the node for as long as it is down. No service has
+      // failed there, so the node must be able to take over once it is back. With 'when-all-fail:
+      // stop', a ban would keep it idle during a later outage.
+      case NODE_DOWN -> withFailbackBlocked;
       case OTHER ->
           banNode(
-              next.withReadiness(
-                  node, group.name(), readiness -> readiness.withFailedTakeover(failedTakeover)),
-              node,
-              RuntimeConstraint.startFailed(group, node, now).until());
+              withFailbackBlocked, node, RuntimeConstraint.startFailed(group, node, now).until());
     };
   }
 

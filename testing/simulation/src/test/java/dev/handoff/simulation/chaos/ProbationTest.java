@@ -164,6 +164,32 @@ final class ProbationTest extends ScriptedCluster {
     assertEquals(List.of("b"), running("httpd"));
   }
 
+  /** Pacemaker, whose defaults these are, holds nothing against a node that has rejoined. */
+  @ParameterizedTest
+  @EnumSource(names = {"NODE_PAUSE", "PARTITION"})
+  void aNewOwnerThatWasOnlyUnreachableTakesOverWhenTheOwnerDiesLater(FaultKind fault) {
+    start(PAIR.replace("link: {}", "defaults: {when-all-fail: stop, failure-timeout: 0s}"));
+    handOver();
+    fault("b", fault).run();
+    assertEquals(List.of("a"), running("httpd"));
+
+    begin("a", FaultKind.NODE_CRASH);
+
+    assertEquals(List.of("b"), running("httpd"));
+  }
+
+  @Test
+  void nothingFailsBackToANewOwnerThatWasUnreachable() {
+    start(PAIR);
+    handOver();
+    fault("b", FaultKind.PARTITION).run();
+
+    apply(PAIR + "constraints:\n  - {type: location, group: web, node: b, score: INFINITY}\n");
+    pass(Duration.ofHours(2));
+
+    assertEquals(List.of("a"), running("httpd"));
+  }
+
   @Test
   void aQuickRebootIsRolledBackEvenToANodeThatWouldLoseATie() {
     start(PAIR.replace("link: {}", ""));
