@@ -51,8 +51,10 @@ record NewOwnerHealth(
     NEW_BOOT,
     /** The node is unreachable, is shutting down, or has shut down. */
     NODE_DOWN,
-    /** Any other failure, such as a failed service. */
-    OTHER
+    /** The cloud has refused to move an address to the node. */
+    ADDRESS_REFUSED,
+    /** A service has failed, or has not started in time. */
+    SERVICE
   }
 
   /**
@@ -100,7 +102,8 @@ record NewOwnerHealth(
         && moving.refusal() != null
         && probation.failedOn() != null
         && node.equals(assignment().destination())) {
-      return createFailure(now, "the cloud refused the move to " + node);
+      return Optional.of(
+          new Failure(now, "the cloud refused the move to " + node, Source.ADDRESS_REFUSED));
     }
     return verdict
         .heartbeatIfReachable()
@@ -118,7 +121,7 @@ record NewOwnerHealth(
         Duration detectionDelay =
             beat.resource(service.name()).map(ResourceReport::detectionDelay).orElse(Duration.ZERO);
         String detail = Objects.requireNonNullElse(failures.detail(), "no reason given");
-        return createFailure(
+        return createServiceFailure(
             last.minus(detectionDelay),
             "%s failed on %s: %s".formatted(service.name(), node, detail));
       }
@@ -162,7 +165,7 @@ record NewOwnerHealth(
           assignment().phase() instanceof Phase.Starting
               ? "within " + group.describeStartTime()
               : "in time";
-      return createFailure(probation.since(), node + " did not serve it " + limit);
+      return createServiceFailure(probation.since(), node + " did not serve it " + limit);
     }
     return new OutsideCheckUpdate(record, group, liveness, now)
         .findingOnOwner()
@@ -171,8 +174,8 @@ record NewOwnerHealth(
         .map(phrase -> new Failure(probation.since(), phrase, Source.OUTSIDE_CHECK));
   }
 
-  private static Optional<Failure> createFailure(Instant startedAt, String description) {
-    return Optional.of(new Failure(startedAt, description, Source.OTHER));
+  private static Optional<Failure> createServiceFailure(Instant startedAt, String description) {
+    return Optional.of(new Failure(startedAt, description, Source.SERVICE));
   }
 
   /**

@@ -173,7 +173,11 @@ public record SwitchoverProbation(
       // failed there, so the node must be able to take over once it is back. With 'when-all-fail:
       // stop', a ban would keep it idle during a later outage.
       case NODE_DOWN -> withFailbackBlocked;
-      case OTHER ->
+      // Avoid the node only while another one can run the group, as after any other refusal.
+      case ADDRESS_REFUSED ->
+          RuntimeConstraints.add(
+              withFailbackBlocked, RuntimeConstraint.addressRefused(group.name(), node, now));
+      case SERVICE ->
           banNode(
               withFailbackBlocked, node, RuntimeConstraint.startFailed(group, node, now).until());
     };

@@ -45,6 +45,11 @@ public final class AddressBook {
     forbidden.add(networkInterface);
   }
 
+  /** Lets the cloud accept moves to an interface again. */
+  public void permit(String networkInterface) {
+    forbidden.remove(networkInterface);
+  }
+
   boolean isForbidden(@Nullable String networkInterface) {
     return forbidden.contains(networkInterface);
   }

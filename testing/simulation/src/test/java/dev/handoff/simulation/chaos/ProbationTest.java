@@ -14,7 +14,9 @@ import dev.handoff.events.Cause;
 import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.OperatorCommand;
 import dev.handoff.events.WarningKind;
+import dev.handoff.simulation.fault.Fault;
 import dev.handoff.simulation.fault.FaultKind;
+import dev.handoff.simulation.invariant.Fact;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -223,6 +225,22 @@ final class ProbationTest extends ScriptedCluster {
     operate(STANDBY);
 
     assertEquals(List.of("a"), running("httpd"));
+  }
+
+  @Test
+  void aSecondSuccessorThatTheCloudOnceRefusedTakesOverWhenTheOwnerDiesLater() {
+    start(TRIO.replace("link: {}", "defaults: {when-all-fail: stop, failure-timeout: 0s}"));
+    begin("b", FaultKind.START_FAILS);
+    Fault refusal = new Fault(FaultKind.CLOUD_REFUSES, queue.nowNanos(), 0, 0, 0, 1, 0);
+    history.emit(new Fact.FaultBegan("c", refusal, "the cloud refuses moves to c"));
+    cloud.addresses().forbid("eni-3");
+    operate(STANDBY);
+    assertEquals(List.of("a"), running("httpd"));
+    cloud.addresses().permit("eni-3");
+
+    begin("a", FaultKind.NODE_CRASH);
+
+    assertEquals(List.of("c"), running("httpd"));
   }
 
   @Test
