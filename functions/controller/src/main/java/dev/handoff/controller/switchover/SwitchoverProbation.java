@@ -15,11 +15,13 @@ import dev.handoff.events.Cause;
 import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.Notice;
 import dev.handoff.events.spec.GroupSpec;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -32,6 +34,9 @@ import org.jspecify.annotations.Nullable;
  */
 public record SwitchoverProbation(
     ClusterRecord record, GroupSpec group, ClusterLiveness liveness, Instant now) {
+
+  /** The length of a ban that only has to steer the handover that starts now. */
+  private static final Duration BRIEF_BAN = Duration.ofSeconds(1);
 
   /**
    * Returns the record with every running probation updated. A probation ends if the new owner has
@@ -168,7 +173,7 @@ public record SwitchoverProbation(
       case OUTSIDE_CHECK -> next;
       // Ban a rebooted node for only a second, which is enough to start the rollback. A reboot
       // normally clears this kind of ban, and this node has already rebooted.
-      case NEW_BOOT -> banNode(next, node, now.plusSeconds(1));
+      case NEW_BOOT -> banNode(next, node, now.plus(BRIEF_BAN));
       // Add no ban, because placement avoids the node for as long as it is down. No service has
       // failed there, so the node must be able to take over once it is back. With 'when-all-fail:
       // stop', a ban would keep it idle during a later outage.
@@ -201,24 +206,46 @@ public record SwitchoverProbation(
       String failedNode, ClusterRecord baseRecord, Probation probation) {
     String from = probation.from();
     ClusterRecord movedOn = recordProbation(baseRecord, probation.withUntil(null));
-    Optional<String> thirdNode =
-        findNodeThatWouldServe(movedOn).filter(n -> !n.equals(failedNode) && !n.equals(from));
-    if (thirdNode.filter(this::hasNoRecordedFailure).isPresent()) {
-      return movedOn;
+    Predicate<String> isThirdNode = node -> !node.equals(failedNode) && !node.equals(from);
+    ClusterRecord avoidingFailedNodes = banNodesThatFailedEarlier(movedOn, isThirdNode);
+    if (findNodeThatWouldServe(avoidingFailedNodes)
+        .filter(isThirdNode.and(this::hasNoRecordedFailure))
+        .isPresent()) {
+      return avoidingFailedNodes;
     }
     ClusterRecord rolledBack =
-        FailedSwitchovers.cancelStandby(removeManualMovesForNode(movedOn, from), from, now);
+        FailedSwitchovers.cancelStandby(
+            removeManualMovesForNode(avoidingFailedNodes, from), from, now);
     Notice notice = record.noticeOf(from);
     if ((notice == null || !notice.isFinal())
         && findNodeThatWouldServe(rolledBack).filter(from::equals).isPresent()) {
       return rolledBack;
     }
-    if (thirdNode.isPresent()) {
+    if (findNodeThatWouldServe(movedOn).filter(isThirdNode).isPresent()) {
       return movedOn;
     }
     // Keep the probation open if the previous owner's heartbeat could not be read, so that one
     // failed read does not prevent the rollback.
     return liveness.isUnreadable(from) ? record : endProbation(probation);
+  }
+
+  /**
+   * Returns the record with a brief ban of each candidate that has failed a takeover and is not
+   * banned for it. Otherwise two preferred nodes that keep dropping out would pass the group back
+   * and forth, because placement would choose the one that is back instead of the previous owner.
+   */
+  private ClusterRecord banNodesThatFailedEarlier(
+      ClusterRecord baseRecord, Predicate<String> isCandidate) {
+    ClusterRecord next = baseRecord;
+    for (String node : liveness.nodes()) {
+      if (isCandidate.test(node)
+          && record.node(node).readiness(group.name()).failedTakeover() != null
+          && !RuntimeConstraints.has(
+              next, RuntimeConstraint.Kind.START_FAILED, group.name(), node)) {
+        next = banNode(next, node, now.plus(BRIEF_BAN));
+      }
+    }
+    return next;
   }
 
   private boolean hasNoRecordedFailure(String node) {

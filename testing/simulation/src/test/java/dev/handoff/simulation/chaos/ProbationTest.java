@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.handoff.controller.TestRecords;
 import dev.handoff.controller.evaluation.Operator;
 import dev.handoff.controller.record.ActiveWarning;
+import dev.handoff.controller.record.Assignment;
 import dev.handoff.controller.record.Phase;
 import dev.handoff.events.Cause;
 import dev.handoff.events.ClusterEvent;
@@ -225,6 +226,37 @@ final class ProbationTest extends ScriptedCluster {
     operate(STANDBY);
 
     assertEquals(List.of("a"), running("httpd"));
+  }
+
+  @Test
+  void theGroupReturnsIfEachPreferredNodeFreezesAsSoonAsItServes() {
+    start(TRIO);
+    freezeWheneverServing("b");
+    freezeWheneverServing("c");
+
+    apply(
+        TRIO
+            + """
+            constraints:
+              - {type: location, group: web, node: b, score: 2000}
+              - {type: location, group: web, node: c, score: 1000}
+            """);
+    pass(Duration.ofMinutes(20));
+
+    assertEquals(
+        List.of("a", "b", "c", "a"),
+        events(ClusterEvent.HandoverBegun.class).stream()
+            .map(ClusterEvent.HandoverBegun::to)
+            .toList());
+  }
+
+  private void freezeWheneverServing(String node) {
+    Assignment web = record().group("web");
+    boolean serves = node.equals(web.owner()) && web.phase().handoverUnderWay() == null;
+    if (serves) {
+      queue.after(Duration.ofSeconds(5), begin(node, FaultKind.NODE_FREEZE));
+    }
+    queue.after(Duration.ofMillis(serves ? 8000 : 200), () -> freezeWheneverServing(node));
   }
 
   @Test
