@@ -86,7 +86,8 @@ final class PastStoryRun {
       case FAILED_PROBATION -> {
         requestMove(backup);
         passUntil(() -> isServedBy(backup, Duration.ofSeconds(2)), SETTLING);
-        injectFor(FaultKind.NODE_FREEZE, backup, SHORT_FAULT);
+        cluster.failOnce(FaultKind.SERVICE_CRASH, backup);
+        cluster.pass(SHORT_FAULT);
         cluster.pass(STEADY);
       }
       case REFUSAL -> {

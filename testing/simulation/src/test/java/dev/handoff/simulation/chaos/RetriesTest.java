@@ -126,9 +126,9 @@ final class RetriesTest extends ScriptedCluster {
     start(SPEC);
     operate(OperatorCommand.Move.ordinary("web", "b", null));
     pass(Duration.ofSeconds(8));
-    Runnable resume = begin("b", FaultKind.NODE_FREEZE);
+    Runnable repair = begin("b", FaultKind.SERVICE_CRASH);
     pass(Duration.ofSeconds(20));
-    resume.run();
+    repair.run();
 
     fault("a", FaultKind.SERVICE_AILS);
 
