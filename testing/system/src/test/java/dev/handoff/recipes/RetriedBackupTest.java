@@ -16,10 +16,14 @@ import java.util.concurrent.CompletableFuture;
 import org.awaitility.Awaitility;
 import org.awaitility.core.ConditionTimeoutException;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestMethodOrder;
 
 /** A past failure must not keep a healthy backup idle while clients are down. */
 @OnDemand
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 final class RetriedBackupTest extends RecipeCase {
 
   /** An attempt is due after 50 s, and the next scheduled evaluation may be a minute later. */
@@ -33,7 +37,9 @@ final class RetriedBackupTest extends RecipeCase {
     super(Recipe.NGINX, "");
   }
 
+  /** Runs first, because attempts back off if another outage has just ended. */
   @Test
+  @Order(1)
   void aBackupWhoseServerCrashedOnProbationIsTriedAgain() throws Exception {
     TestBed bed = trial.bed;
     VirtualMachine owner = trial.owner();
