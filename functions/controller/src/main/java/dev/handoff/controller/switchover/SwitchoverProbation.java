@@ -174,14 +174,10 @@ public record SwitchoverProbation(
       // Ban a rebooted node for only a second, which is enough to start the rollback. A reboot
       // normally clears this kind of ban, and this node has already rebooted.
       case NEW_BOOT -> banNode(next, node, now.plus(BRIEF_BAN));
-      // Add no ban, because placement avoids the node for as long as it is down. No service has
-      // failed there, so the node must be able to take over once it is back. With 'when-all-fail:
-      // stop', a ban would keep it idle during a later outage.
-      case NODE_DOWN -> withFailbackBlocked;
-      // Avoid the node only while another one can run the group, as after any other refusal.
-      case ADDRESS_REFUSED ->
-          RuntimeConstraints.add(
-              withFailbackBlocked, RuntimeConstraint.addressRefused(group.name(), node, now));
+      // Add no ban, because placement already avoids a node that is down or that the cloud has
+      // refused. No service has failed there, so the node must be able to take over later. With
+      // 'when-all-fail: stop', a ban would keep it idle during an outage.
+      case NODE_DOWN, ADDRESS_REFUSED -> withFailbackBlocked;
       case SERVICE ->
           banNode(
               withFailbackBlocked, node, RuntimeConstraint.startFailed(group, node, now).until());

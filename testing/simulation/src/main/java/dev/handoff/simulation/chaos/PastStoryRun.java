@@ -87,8 +87,7 @@ final class PastStoryRun {
         requestMove(backup);
         passUntil(() -> isServedBy(backup, Duration.ofSeconds(2)), SETTLING);
         cluster.failOnce(FaultKind.SERVICE_CRASH, backup);
-        cluster.pass(SHORT_FAULT);
-        cluster.pass(STEADY);
+        cluster.pass(SHORT_FAULT.plus(STEADY));
       }
       case REFUSAL -> {
         cluster.disturbCloud(FaultKind.CLOUD_REFUSES, LONG_FAULT);
