@@ -226,22 +226,21 @@ public record SwitchoverProbation(
   }
 
   /**
-   * Returns the record with a brief ban of each candidate that has failed a takeover and is not
-   * banned for it. Otherwise two preferred nodes that keep dropping out would pass the group back
-   * and forth, because placement would choose the one that is back instead of the previous owner.
+   * Returns the record with a brief ban of each candidate that has failed a takeover. Otherwise two
+   * preferred nodes that keep dropping out would pass the group back and forth, because placement
+   * would choose the one that is back instead of the previous owner.
    */
   private ClusterRecord banNodesThatFailedEarlier(
       ClusterRecord baseRecord, Predicate<String> isCandidate) {
     ClusterRecord next = baseRecord;
     for (String node : liveness.nodes()) {
       if (isCandidate.test(node)
-          && record.node(node).readiness(group.name()).failedTakeover() != null
-          && !RuntimeConstraints.has(
-              next, RuntimeConstraint.Kind.START_FAILED, group.name(), node)) {
+          && record.node(node).readiness(group.name()).failedTakeover() != null) {
         next = banNode(next, node, now.plus(BRIEF_BAN));
       }
     }
-    return next;
+    // Restore the bans that existed before, so that none of them is shortened.
+    return RuntimeConstraints.add(next, baseRecord.constraints().stream());
   }
 
   private boolean hasNoRecordedFailure(String node) {

@@ -250,6 +250,18 @@ final class ProbationTest extends ScriptedCluster {
             .toList());
   }
 
+  @Test
+  void theFailureOfASecondSuccessorDoesNotShortenTheBanOfTheFirst() {
+    start(TRIO);
+    begin("b", FaultKind.START_FAILS);
+    freezeWheneverServing("c");
+
+    operate(STANDBY);
+
+    assertEquals(List.of("a"), running("httpd"));
+    assertTrue(record().constraints().stream().anyMatch(ban -> ban.isFailedStartOn("b")));
+  }
+
   private void freezeWheneverServing(String node) {
     Assignment web = record().group("web");
     boolean serves = node.equals(web.owner()) && web.phase().handoverUnderWay() == null;
