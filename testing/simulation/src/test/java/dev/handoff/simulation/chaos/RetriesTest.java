@@ -124,8 +124,10 @@ final class RetriesTest extends ScriptedCluster {
   @Test
   void aMoveBeforeTheOutageDoesNotDelayAnAttempt() {
     start(SPEC);
-    operate(OperatorCommand.Move.ordinary("web", "b", null));
+    // Only an automatic move could delay an attempt, so let a preference move the group.
+    apply(SPEC + "constraints: [{type: location, group: web, node: b, score: INFINITY}]\n");
     pass(Duration.ofSeconds(8));
+    assertEquals("b", owner());
     Runnable repair = begin("b", FaultKind.SERVICE_CRASH);
     pass(Duration.ofSeconds(20));
     repair.run();
