@@ -80,6 +80,11 @@ public record WarningDefinition(
      */
     ADDS_UP,
     /**
+     * Placement or handovers read this warning, so a change of its condition or its delay can
+     * change where and when a group moves.
+     */
+    AFFECTS_DECISIONS,
+    /**
      * The warning only reminds the operator of a manual setting, so its alert does not list a
      * recent spec change as a possible cause.
      */

@@ -44,7 +44,7 @@ public final class TestRecords {
       @Nullable Hold hold) {
     return new Assignment(
         epoch, owner, boot, phase, late, moves, null, hold, List.of(), List.of(), Map.of(), null,
-        null, null, null, null);
+        null, null, null, null, null, null);
   }
 
   /** Returns the record of a cluster that is not being deleted. */

@@ -155,7 +155,8 @@ public record ClusterView(
    * @param detail what the group waits for or why it is stopped or on hold, or null if there is
    *     nothing to explain
    * @param reasons why each node may not run the stopped group, why a service is waiting to start
-   *     or restart, and when a node that has failed is tried again
+   *     or restart, how long a failover waits for the owner, and when a node that has failed is
+   *     tried again
    * @param resources the names of the group's addresses and services, in start order
    * @param managed whether the controller may move the group
    * @param backups the other nodes that can take over the whole group now

@@ -17,6 +17,7 @@ import dev.handoff.controller.record.Deletion;
 import dev.handoff.controller.record.Holder;
 import dev.handoff.controller.record.NodeRecord;
 import dev.handoff.controller.record.NodeRecord.Presence;
+import dev.handoff.controller.record.OwnerWait;
 import dev.handoff.controller.record.Phase;
 import dev.handoff.controller.record.RuntimeConstraint;
 import dev.handoff.events.Beat;
@@ -104,6 +105,18 @@ class ClusterViewBuilderTest {
 
     assertEquals(
         new HoldView("move-limit-reached", null, NOW, hold.describe()), heldBy(hold).hold());
+  }
+
+  @Test
+  void saysUntilWhenAFailoverWaitsForTheOwner() {
+    Assignment waiting =
+        TestRecords.assignment(2, "node-a", "boot-1", new Phase.Settled(), null, List.of(), null)
+            .withOwnerWait(new OwnerWait(NOW.minusSeconds(2), NOW.plusSeconds(13)));
+
+    String status = StatusText.lines(view(waiting, Presence.ONLINE, beat())).toString();
+
+    assertTrue(
+        status.contains("waits until 2026-01-01 03:00:13 UTC for node-a to recover"), status);
   }
 
   @Test

@@ -1,10 +1,12 @@
 package dev.handoff.events.spec;
 
 import io.soabase.recordbuilder.core.RecordBuilder;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -147,20 +149,51 @@ public record ClusterSpec(
    * by a score of {@code INFINITY}.
    */
   public Set<String> colocatedWith(Set<String> names) {
-    Set<String> tied = new TreeSet<>(names);
-    boolean grown = !tied.isEmpty();
+    return findConnectedGroups(
+        names,
+        constraint ->
+            constraint instanceof Constraint.Colocation pair && pair.score().isInfinity()
+                ? List.of(pair.group(), pair.with())
+                : List.of());
+  }
+
+  /**
+   * Returns the given group and all groups that orders or colocations of any score tie to it,
+   * directly or through other groups.
+   */
+  public List<GroupSpec> groupsTiedTo(GroupSpec group) {
+    Set<String> tied =
+        findConnectedGroups(
+            Set.of(group.name()),
+            constraint ->
+                switch (constraint) {
+                  case Constraint.Order order -> List.of(order.first(), order.then());
+                  case Constraint.Colocation pair -> List.of(pair.group(), pair.with());
+                  case Constraint.OnNode _, Constraint.ByRule _ -> List.of();
+                });
+    return groups.stream().filter(each -> tied.contains(each.name())).toList();
+  }
+
+  /**
+   * Returns the given names and those of all groups that a chain of constraints connects to them.
+   *
+   * @param connectedNames returns the groups or resources that a constraint connects
+   */
+  private Set<String> findConnectedGroups(
+      Set<String> names, Function<Constraint, List<String>> connectedNames) {
+    Set<String> connected = new TreeSet<>(names);
+    boolean grown = !connected.isEmpty();
     while (grown) {
       grown = false;
       for (Constraint constraint : constraints) {
-        if (constraint instanceof Constraint.Colocation pair && pair.score().isInfinity()) {
-          String one = groupOf(pair.group()).map(GroupSpec::name).orElse(pair.group());
-          String other = groupOf(pair.with()).map(GroupSpec::name).orElse(pair.with());
-          grown |= tied.contains(one) && tied.add(other);
-          grown |= tied.contains(other) && tied.add(one);
-        }
+        List<String> ends =
+            connectedNames.apply(constraint).stream()
+                .map(name -> groupOf(name).map(GroupSpec::name).orElse(name))
+                .toList();
+        grown |= !Collections.disjoint(connected, ends) && connected.addAll(ends);
       }
     }
-    return tied;
+    return connected;
   }
 
   /**

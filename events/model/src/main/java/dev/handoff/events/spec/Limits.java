@@ -4,8 +4,8 @@ import java.time.Duration;
 
 /**
  * The limits against flapping. After {@code maxMoves} automatic moves within {@code window}, a
- * group is at the move limit: it still fails over, but does not move to a node that merely has a
- * higher score.
+ * group is at the move limit: it does not move to a node that merely has a higher score, and fails
+ * over only after a short wait for its owner.
  *
  * @param window the period in which moves are counted. It is also the initial backoff after a
  *     failed start

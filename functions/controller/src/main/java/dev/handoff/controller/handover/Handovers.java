@@ -356,7 +356,7 @@ public final class Handovers {
       return new Step.GiveUp(assignment, owner, List.of(failed));
     }
     if (serving) {
-      return completeHandover(context, assignment, phase);
+      return completeHandover(context, recordStartTime(context, assignment, phase), phase);
     }
     // Keep extending the start deadline until the start order is stored, because the owner cannot
     // start before then.
@@ -365,6 +365,17 @@ public final class Handovers {
         assignment.withPhase(new Phase.Starting(phase.handover(), phase.moved(), deadline));
     return AddressCheck.findDriftRepairStep(context, assignment)
         .orElseGet(() -> new Step.WaitForNode(next));
+  }
+
+  /**
+   * Returns the assignment with the duration of the start that has just ended. A handover that only
+   * adds resources to a group does not show what a whole start costs, and is left out.
+   */
+  private static Assignment recordStartTime(
+      HandoverContext context, Assignment assignment, Phase.Starting phase) {
+    return startsStoppedResources(phase.handover())
+        ? assignment
+        : assignment.withLastStartTook(Duration.between(phase.moved(), context.now()));
   }
 
   /** Returns why the start failed, or null if it has not failed or is waiting for an operator. */

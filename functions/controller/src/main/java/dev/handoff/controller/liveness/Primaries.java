@@ -1,6 +1,7 @@
 package dev.handoff.controller.liveness;
 
 import dev.handoff.controller.eligibility.Eligibility;
+import dev.handoff.controller.record.ActiveWarning;
 import dev.handoff.controller.record.Assignment;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.controller.record.LastBeat;
@@ -235,9 +236,7 @@ public record Primaries(
     LastBeat last = record.node(owner).lastBeat();
     Duration checkDuration = check.timing().interval().plus(check.timing().timeout());
     return last != null
-        && record.warnings().stream()
-            .filter(tie -> tie.warning().kind() == WarningKind.SEVERAL_PRIMARIES)
-            .filter(tie -> group.name().equals(tie.warning().group()))
+        && ActiveWarning.find(record, WarningKind.SEVERAL_PRIMARIES, group.name()).stream()
             .anyMatch(tie ->
                 tie.raised() != null || last.since().isAfter(tie.since().plus(checkDuration)));
   }

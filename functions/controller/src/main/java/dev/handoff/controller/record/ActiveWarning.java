@@ -1,10 +1,12 @@
 package dev.handoff.controller.record;
 
 import dev.handoff.events.Warning;
+import dev.handoff.events.WarningDefinition.Trait;
 import dev.handoff.events.WarningKind;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,15 +32,27 @@ public record ActiveWarning(
   }
 
   /**
+   * Returns a group's active warning of this kind, or empty if there is none. Mark a kind with
+   * {@link Trait#AFFECTS_DECISIONS} if a decision reads it.
+   */
+  public static Optional<ActiveWarning> find(ClusterRecord record, WarningKind kind, String group) {
+    return findAll(record, kind, group).findFirst();
+  }
+
+  /**
    * Returns a group's active warning of this kind, or empty if there is none or its alert has not
    * been raised yet.
    */
   public static Optional<ActiveWarning> findRaised(
       ClusterRecord record, WarningKind kind, String group) {
+    return findAll(record, kind, group).filter(active -> active.raised() != null).findFirst();
+  }
+
+  private static Stream<ActiveWarning> findAll(
+      ClusterRecord record, WarningKind kind, String group) {
     return record.warnings().stream()
-        .filter(active -> active.raised() != null && active.warning().kind() == kind)
-        .filter(active -> group.equals(active.warning().group()))
-        .findFirst();
+        .filter(
+            active -> active.warning().kind() == kind && group.equals(active.warning().group()));
   }
 
   public boolean isAnnounced() {

@@ -555,9 +555,9 @@ public record ClusterRecord(
   }
 
   /**
-   * Returns whether any group's handover is in progress, and is not paused by maintenance or by a
-   * hold of the cluster. A handover does not count while it waits for another group, or if the
-   * cloud keeps refusing it.
+   * Returns whether any group's handover is in progress or is due after an {@link OwnerWait}, and
+   * is not paused by maintenance or by a hold of the cluster. A handover does not count while it
+   * waits for another group, or if the cloud keeps refusing it.
    */
   public boolean isHandingOver() {
     return !maintenance
@@ -567,8 +567,21 @@ public record ClusterRecord(
             .map(g -> group(g.name()))
             .anyMatch(group ->
                 group.isFallingBack()
+                    || group.ownerWait() != null
                     || (group.phase().handoverUnderWay() != null
                         && !(group.phase() instanceof Phase.Waiting)));
+  }
+
+  /**
+   * Returns a phrase for operators if a group's failover is waiting for the owner to recover, and
+   * otherwise empty.
+   */
+  public Optional<String> describeOwnerWait(String groupName, Instant now) {
+    Assignment group = group(groupName);
+    return group
+        .findOngoingOwnerWait(now)
+        .filter(_ -> !maintenance && hold == null)
+        .map(wait -> wait.describe(Objects.requireNonNull(group.owner())));
   }
 
   /**

@@ -32,6 +32,8 @@ import dev.handoff.events.Order;
 import dev.handoff.events.Orders;
 import dev.handoff.events.Role;
 import dev.handoff.events.spec.GroupSpec;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -75,10 +77,14 @@ public final class GroupSteps {
             Sequencing.applyOrderConstraints(
                 group.name(), choices, snapshot.record(), record.withGroups(groups), liveness);
       }
-      // A switchover normally waits for its dry run. Skip that wait if an order constraint forces
-      // the group to restart anyway. For example, when a database fails over, its web server must
-      // stop first, and so cannot wait.
-      Step step = choice.follows() == null ? switchovers.waitingSteps().get(group.name()) : null;
+      // A switchover normally waits for its dry run, and a failover may wait for the owner. Skip
+      // these waits if an order constraint forces the group to restart anyway. For example, when a
+      // database fails over, its web server must stop first, and so cannot wait.
+      Step step =
+          choice.follows() == null
+              ? findStepThatWaitsForOwner(record.group(group.name()), snapshot.now())
+                  .orElse(switchovers.waitingSteps().get(group.name()))
+              : null;
       if (step == null) {
         Step proposedStep =
             nextStepForGroup(snapshot, clearWaitForConsent(record, group), liveness, group, choice);
@@ -114,6 +120,12 @@ public final class GroupSteps {
       }
     }
     return Decision.withoutDeletion(Moves.completeManualMoves(next), liveness, steps);
+  }
+
+  private static Optional<Step> findStepThatWaitsForOwner(Assignment assignment, Instant now) {
+    return assignment
+        .findOngoingOwnerWait(now)
+        .map(wait -> new Step.RequeueAfter(assignment, Duration.between(now, wait.until())));
   }
 
   /**

@@ -56,7 +56,9 @@ public record SwitchoverDryRun(
       String name = group.name();
       Assignment assignment = initialRecord.group(name);
       PlacementDecision choice = placements.get(name);
-      if (choice == null || !isSwitchover(initialRecord, group, choice, liveness)) {
+      if (choice == null
+          || assignment.findOngoingOwnerWait(snapshot.now()).isPresent()
+          || !isSwitchover(initialRecord, group, choice, liveness)) {
         continue;
       }
       choices.put(name, choice.withSwitchover(true));

@@ -202,6 +202,8 @@ final class Scene {
             null,
             null,
             null,
+            null,
+            null,
             null));
   }
 
