@@ -18,8 +18,9 @@ public sealed interface Cause {
   record NodeUnreachable(String node) implements Cause {}
 
   /**
-   * The owner has fenced itself, because it gets no timely replies from the store, even though its
-   * heartbeats still arrive there.
+   * The owner has stopped the group by self-fencing, but does not count as unreachable. Either it
+   * has regained its contact with the store, or its heartbeats arrive there but get no timely
+   * replies.
    */
   record NodeSelfFenced(String node) implements Cause {}
 

@@ -228,7 +228,7 @@ final class GroupAlerts {
       case Cause.NodeRebooted rebooted -> rebooted.node() + " rebooted";
       case Cause.NodeSelfFenced selfFenced ->
           selfFenced.node()
-              + " gets no replies from the store in time, so self-fencing has stopped its services";
+              + " got no replies from the store in time, so self-fencing has stopped its services";
       case Cause.NodeShutDown shutDown -> shutDown.node() + " announced its shutdown";
       case Cause.Drift _ -> "something other than this cluster moved the address";
       default -> cause.describe();

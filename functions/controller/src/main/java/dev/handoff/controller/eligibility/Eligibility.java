@@ -11,9 +11,11 @@ import dev.handoff.controller.record.RequiredResources;
 import dev.handoff.controller.record.RuntimeConstraint;
 import dev.handoff.controller.record.RuntimeConstraints;
 import dev.handoff.events.Beat;
+import dev.handoff.events.GroupReport;
 import dev.handoff.events.GroupReport.Progress;
 import dev.handoff.events.ResourceReport;
 import dev.handoff.events.ResourceReport.State;
+import dev.handoff.events.SelfFencingState;
 import dev.handoff.events.spec.Constraint;
 import dev.handoff.events.spec.GroupSpec;
 import dev.handoff.events.spec.Monitor.OnFail;
@@ -238,6 +240,18 @@ public record Eligibility(ClusterRecord record, GroupSpec group, Beat beat) {
         && (ignoredMonitors == service.monitors().size()
             || recordedFailuresOf(service).count() == 0
             || beat.group(group.name()).filter(g -> g.progress() == Progress.ACTIVE).isPresent());
+  }
+
+  /**
+   * Returns whether the node is ordered to run the group, has stopped it by self-fencing, and gets
+   * replies from the store again.
+   */
+  public boolean isBackFromSelfFencing() {
+    return beat.beacon().selfFencing() == SelfFencingState.RECOVERING
+        && !group.controlledServices().isEmpty()
+        && assignment().ordersStart(nodeName(), beat.boot())
+        && beat.groups()
+            .contains(new GroupReport(group.name(), assignment().epoch(), Progress.BACKUP));
   }
 
   /**

@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Chooses the best node for each group, and the cause to report if the group has to move.
  *
- * <p>Four layers of rules can override the placement scores. Each runs placement, with all layers
+ * <p>Five layers of rules can override the placement scores. Each runs placement, with all layers
  * below it, on an altered copy of the record. Layers higher in this list take precedence:
  *
  * <ol>
@@ -37,6 +37,8 @@ import org.jspecify.annotations.Nullable;
  *       it even as a last resort, or an operator moves it.
  *   <li>{@link SwitchoverTargets}: a serving group moves only if the target node has proved ready
  *       and the move stops no other group. This does not apply if the group must leave its owner.
+ *   <li>{@link SelfFencedOwners}: a group that self-fencing has stopped restarts on a node that has
+ *       kept its contact with the store, if that harms no other group.
  *   <li>{@link Moves#resolveConstraints}: a manual move, a drain, a failed outside check or a
  *       refusal by the cloud applies only while the group can run elsewhere. Bans and drains are
  *       ignored on the node to which a group is pinned after a failed switchover; see {@link
@@ -44,8 +46,8 @@ import org.jspecify.annotations.Nullable;
  *   <li>{@link LastResort}: failures exclude a node only while the group can run elsewhere.
  * </ol>
  *
- * <p>Add any new rule to one of these layers. docs/explanation/moves.md has the same list for
- * users.
+ * <p>Add any new rule to one of these layers. docs/explanation/moves.md has the same rules for
+ * users. {@link OwnerWaits} does not change the choice of a node, but may delay the move.
  */
 public final class TargetSelection {
 
@@ -53,11 +55,14 @@ public final class TargetSelection {
 
   public static Map<String, PlacementDecision> choose(
       ClusterRecord inputRecord, ClusterLiveness liveness, Instant now) {
-    Placed preferred = Placed.of(inputRecord, liveness, now);
+    Placed preferred =
+        new SelfFencedOwners(inputRecord, liveness, now)
+            .moveStoppedGroups(Placed.of(inputRecord, liveness, now));
     Placed allowed =
         new SwitchoverTargets(inputRecord, liveness, now).postponeUnsafeMoves(preferred);
     ClusterRecord record = allowed.effectiveRecord();
-    // Remove the temporary bans that SwitchoverTargets added to postpone moves. Otherwise, one of
+    // Remove the temporary bans that SelfFencedOwners and SwitchoverTargets have added. Otherwise,
+    // one of
     // those bans could be reported as an operator's ban that caused a move.
     ClusterRecord withoutInternalBans =
         RuntimeConstraints.remove(
@@ -105,7 +110,7 @@ public final class TargetSelection {
               .or(() ->
                   owner.equals(bestNode)
                       ? Optional.empty()
-                      : findIneligibilityCause(record, group, owner))
+                      : findIneligibilityCause(record, group, owner, liveness))
               .or(() ->
                   Primaries.of(record, group, liveness)
                       .flatMap(Primaries::findSolePrimary)
@@ -179,7 +184,7 @@ public final class TargetSelection {
    * reason.
    */
   private static Optional<Cause> findIneligibilityCause(
-      ClusterRecord record, GroupSpec group, String node) {
+      ClusterRecord record, GroupSpec group, String node, ClusterLiveness liveness) {
     if (record.spec().stopsAll()) {
       return Optional.of(new Cause.StopAll());
     }
@@ -192,7 +197,8 @@ public final class TargetSelection {
     if (record.node(node).standby()) {
       return Optional.of(new Cause.NodeStandby(node));
     }
-    if (record.node(node).staysSelfFenced() && !group.controlledServices().isEmpty()) {
+    if ((record.node(node).staysSelfFenced() && !group.controlledServices().isEmpty())
+        || SelfFencedOwners.isBackFromSelfFencing(record, group, liveness)) {
       return Optional.of(new Cause.NodeSelfFenced(node));
     }
     return findOnFailActionCause(record, group, node)

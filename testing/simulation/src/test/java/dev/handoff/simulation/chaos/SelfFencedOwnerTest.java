@@ -6,13 +6,16 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.handoff.events.Cause;
 import dev.handoff.events.ClusterEvent.GroupStopped;
+import dev.handoff.events.ClusterEvent.HandoverBegun;
 import dev.handoff.events.ClusterEvent.OwnerChanged;
+import dev.handoff.events.OperatorCommand;
 import dev.handoff.simulation.fault.FaultKind;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** An owner whose beats arrive, but that gets no replies, so that self-fencing stops it. */
 class SelfFencedOwnerTest extends ScriptedCluster {
@@ -71,8 +74,9 @@ class SelfFencedOwnerTest extends ScriptedCluster {
   }
 
   @Test
-  void anOwnerThatIsBackBeforeItIsReplacedStartsAgainAtOnce() {
+  void anOwnerThatIsBackBeforeItIsReplacedStartsAgainAtOnceIfNoBackupIsReady() {
     start(SPEC.replace("-timeout: 3s", "-timeout: 1s"));
+    operate(new OperatorCommand.Standby("b", false));
     Runnable end = begin("a", FaultKind.CUT);
     pass(Duration.ofSeconds(6));
     assertFalse(isServed());
@@ -108,5 +112,83 @@ class SelfFencedOwnerTest extends ScriptedCluster {
 
     Duration waited = events(OwnerChanged.class).getLast().move();
     assertTrue(waited.toSeconds() >= 10, waited::toString);
+  }
+
+  @Test
+  void anOwnerThatIsBackLosesTheGroupToANodeThatKeptItsContact() {
+    start(SPEC);
+
+    cutOffBriefly("a");
+
+    assertEquals(List.of("b"), running("httpd"));
+    assertEquals(new Cause.NodeSelfFenced("a"), events(OwnerChanged.class).getLast().cause());
+  }
+
+  @Test
+  void theGroupRestartsInPlaceIfTheBackupHasLostTheStoreToo() {
+    start(SPEC);
+    Runnable endOnB = begin("b", FaultKind.CUT);
+
+    cutOffBriefly("a");
+    pass(Duration.ofSeconds(2));
+    endOnB.run();
+
+    assertRestartedOnA();
+  }
+
+  @Test
+  void theGroupRestartsInPlaceIfARuleForbidsTheBackup() {
+    start(
+        SPEC
+            + "constraints: [{type: location, group: web, rule: '#uname == b', score: -INFINITY}]");
+
+    cutOffBriefly("a");
+
+    assertRestartedOnA();
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        // The move would stop the relay, which can run only on a.
+        "{type: colocation, group: relay, with: web, score: INFINITY},"
+            + " {type: location, group: relay, node: b, score: -INFINITY}",
+        // The move would displace the relay, which serves on b.
+        "{type: colocation, group: relay, with: web, score: -INFINITY}"
+      })
+  void theGroupRestartsInPlaceIfItsMoveWouldHarmAnotherGroup(String constraints) {
+    start(
+        SPEC
+            + "  relay: {resources: {postfix: {type: systemd, unit: postfix, stop-timeout: 3s}}}\n"
+            + "constraints: [%s]".formatted(constraints));
+
+    cutOffBriefly("a");
+
+    assertRestartedOnA();
+  }
+
+  @Test
+  void theGroupRestartsInPlaceIfTheCloudHasRefusedTheBackup() {
+    start(SPEC);
+    cloud.addresses().forbid("eni-0b");
+    operate(OperatorCommand.Move.ordinary("web", "b", null));
+    pass(Duration.ofMinutes(3));
+
+    cutOffBriefly("a");
+
+    assertRestartedOnA();
+  }
+
+  private void cutOffBriefly(String node) {
+    Runnable end = begin(node, FaultKind.CUT);
+    pass(Duration.ofSeconds(6));
+    end.run();
+  }
+
+  private void assertRestartedOnA() {
+    assertEquals(List.of("a"), running("httpd"));
+    List<HandoverBegun> handovers =
+        events(HandoverBegun.class).stream().filter(begun -> begun.group().equals("web")).toList();
+    assertEquals(List.of("a", "a"), handovers.stream().map(HandoverBegun::to).toList());
   }
 }
