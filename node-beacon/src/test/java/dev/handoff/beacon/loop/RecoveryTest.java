@@ -17,7 +17,7 @@ import dev.handoff.events.Role;
 import dev.handoff.events.spec.Service;
 import dev.handoff.events.spec.ServiceType;
 import java.time.Duration;
-import java.util.Arrays;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -165,38 +165,35 @@ class RecoveryTest {
 
   @Test
   void restartsImmediatelyThenBacksOff() {
-    LoopHarness world = LoopHarness.active(Plans.of("1", INFINITY, BARE));
-    world.service("web").startDelay = Duration.ZERO;
-    world.service("web").stopDelay = Duration.ZERO;
-    long[] waits = new long[8];
-
-    for (int i = 0; i < waits.length; i++) {
-      world.done.clear();
-      long crashed = world.nowNanos();
-      world.crash("web");
-      world.run(Duration.ofSeconds(31));
-      LoopHarness.Done start =
-          world.done.stream().filter(d -> d.action() instanceof Action.Start).findFirst().get();
-      waits[i] = Duration.ofNanos(start.atNanos() - crashed).toSeconds();
-    }
-
-    assertEquals("[0, 1, 2, 4, 8, 16, 30, 30]", Arrays.toString(waits));
+    assertEquals(
+        List.of(0L, 1L, 2L, 4L, 8L, 16L, 30L, 30L),
+        restartDelaysAfterRunsOf(9, 9, 9, 9, 9, 9, 9, 9));
   }
 
   @Test
-  void restartsAtOnceAgainAfterAMinuteOfHealth() {
+  void restartsAtOnceAgainAfterARunOfTenSeconds() {
+    assertEquals(List.of(0L, 1L, 2L, 4L, 0L, 1L), restartDelaysAfterRunsOf(1, 1, 1, 1, 11, 1));
+  }
+
+  /** Crashes a service after each of these runs, and returns the seconds until each restart. */
+  private static List<Long> restartDelaysAfterRunsOf(int... seconds) {
     LoopHarness world = LoopHarness.active(Plans.of("1", INFINITY, BARE));
-    for (int i = 0; i < 5; i++) {
+    world.service("web").startDelay = Duration.ZERO;
+    world.service("web").stopDelay = Duration.ZERO;
+    List<Long> delays = new ArrayList<>();
+    for (int run : seconds) {
+      world.run(Duration.ofSeconds(run));
+      world.done.clear();
+      long crashed = world.nowNanos();
       world.crash("web");
-      world.run(Duration.ofSeconds(31));
+      for (int i = 0;
+          i < 600 && world.done.stream().noneMatch(d -> d.action() instanceof Action.Start);
+          i++) {
+        world.run(Duration.ofMillis(100));
+      }
+      delays.add(Duration.ofNanos(world.nowNanos() - crashed).toSeconds());
     }
-    world.run(Duration.ofSeconds(60));
-    world.done.clear();
-
-    world.crash("web");
-    world.run(Duration.ofMillis(100));
-
-    assertEquals("stop web, start web", world.steps());
+    return delays;
   }
 
   @Test

@@ -5,15 +5,23 @@ import java.time.Duration;
 
 /**
  * Exponential restart backoff. The first restart is immediate. Then the delay doubles from {@link
- * #FIRST_DELAY} up to {@link #MAX_DELAY}. It resets after the service has run for {@link
- * #STABLE_RUN_TIME}.
+ * #FIRST_DELAY} up to {@link #MAX_DELAY}. The doubling begins anew after the service has run for
+ * {@link #USEFUL_RUN_TIME}.
  *
  * <p>A process that is still alive may have to wait longer: see {@link #earliestLiveRestartNanos}.
+ * Only a run of {@link #STABLE_RUN_TIME} cancels that wait.
  */
 public final class RestartBackoff {
 
   static final Duration FIRST_DELAY = Duration.ofSeconds(1);
   static final Duration MAX_DELAY = Duration.ofSeconds(30);
+
+  /**
+   * The length of a run that has served clients, so that the next restart is worth making at once.
+   * Otherwise a proxy that a request crashes every half minute would be down for half of the time.
+   */
+  static final Duration USEFUL_RUN_TIME = Duration.ofSeconds(10);
+
   public static final Duration STABLE_RUN_TIME = Duration.ofSeconds(60);
 
   /**
@@ -53,6 +61,8 @@ public final class RestartBackoff {
   void recordFailure(long nowNanos, long ranForNanos) {
     if (ranForNanos >= Nanos.of(STABLE_RUN_TIME)) {
       reset();
+    } else if (ranForNanos >= Nanos.of(USEFUL_RUN_TIME)) {
+      consecutiveFailures = 0;
     }
     consecutiveFailures++;
     earliestRestartNanos = Nanos.after(nowNanos, backoffDelayNanos(consecutiveFailures));
