@@ -143,4 +143,19 @@ final class ExternalCheckTest extends ScriptedCluster {
         .orElseThrow()
         .state();
   }
+
+  @Test
+  void itsFailureExpiresAfterItsRecoveryHoweverLongTheOutageWas() {
+    apply(boot(HEAD + ELASTIC + CHECK.replace("10s", "5m")));
+    pass(Duration.ofMinutes(2));
+    Runnable end = begin("b", FaultKind.SERVICE_AILS);
+    pass(Duration.ofMinutes(15));
+
+    end.run();
+
+    pass(Duration.ofMinutes(4));
+    assertEquals(1, record().node("b").failures("httpd").count());
+    pass(Duration.ofMinutes(3));
+    assertEquals(0, record().node("b").failures("httpd").count());
+  }
 }
