@@ -74,10 +74,7 @@ public record WarningDefinition(
     URGENT,
     /** A raised warning is not cleared merely because its node has stopped sending heartbeats. */
     STAYS_WHILE_UNREACHABLE,
-    /**
-     * Short occurrences of the condition accumulate towards the warning's delay, if they follow
-     * each other closely.
-     */
+    /** Short occurrences of the condition accumulate towards the warning's delay. */
     ADDS_UP,
     /**
      * Placement or handovers read this warning, so a change of its condition or its delay can

@@ -16,4 +16,9 @@ import org.jspecify.annotations.Nullable;
  *     none
  */
 public record Episodes(
-    Warning warning, Duration lasted, Duration delay, Instant ended, @Nullable Instant raised) {}
+    Warning warning, Duration lasted, Duration delay, Instant ended, @Nullable Instant raised) {
+
+  public Episodes withLasted(Duration total) {
+    return new Episodes(warning, total, delay, ended, raised);
+  }
+}

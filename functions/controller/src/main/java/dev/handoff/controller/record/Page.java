@@ -35,8 +35,7 @@ public record Page(
    * Returns whether this critical warning can be resolved only when its group serves clients again.
    */
   public boolean resolvesOnlyWhenServing() {
-    return warning.kind() == WarningKind.GROUP_DOWN
-        || warning.kind() == WarningKind.FAILS_EVERYWHERE;
+    return warning.kind() == WarningKind.GROUP_DOWN;
   }
 
   /**

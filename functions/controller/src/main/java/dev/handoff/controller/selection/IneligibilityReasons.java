@@ -2,10 +2,10 @@ package dev.handoff.controller.selection;
 
 import dev.handoff.controller.liveness.ClusterLiveness;
 import dev.handoff.controller.liveness.LivenessVerdict;
+import dev.handoff.controller.record.ActiveWarning;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.controller.record.NodeRecord.Failures;
 import dev.handoff.controller.record.OutsideResult;
-import dev.handoff.controller.record.Page;
 import dev.handoff.controller.record.TakeoverReadiness;
 import dev.handoff.events.Cause;
 import dev.handoff.events.WarningKind;
@@ -174,7 +174,7 @@ public final class IneligibilityReasons {
     String group = findGroupCausingTerm(term, record).orElse(explainedGroup);
     String remedy = remedyCommandFor(group, node, term);
     return formatCleanupCommand(group, node).equals(remedy)
-            && Page.find(record, WarningKind.FAILS_EVERYWHERE, group).isPresent()
+            && ActiveWarning.findRaised(record, WarningKind.FAILS_EVERYWHERE, group).isPresent()
         ? new Reason("%s (only after the fix: %s)".formatted(term.describe(), remedy), null)
         : new Reason(term.describe(), remedy);
   }

@@ -71,7 +71,7 @@ class OnePageTest extends ScriptedCluster {
     }
 
     assertEquals(List.of(), subjects(allClears));
-    assertEquals(kind == FaultKind.DROPS_CLIENTS ? 1 : 2, pages.size(), subjects(pages)::toString);
+    assertEquals(kind == FaultKind.PARTITION ? 2 : 1, pages.size(), subjects(pages)::toString);
   }
 
   @Test
@@ -80,7 +80,7 @@ class OnePageTest extends ScriptedCluster {
 
     pass(Duration.ofMinutes(4));
 
-    assertEquals(List.of(2, 2), List.of(pages.size(), allClears.size()));
+    assertEquals(List.of(1, 1), List.of(pages.size(), allClears.size()));
   }
 
   @Test
@@ -91,7 +91,7 @@ class OnePageTest extends ScriptedCluster {
     operate(new OperatorCommand.Cleanup("web", null));
     pass(Duration.ofMinutes(3));
 
-    assertEquals(List.of(2, 0), List.of(pages.size(), allClears.size()));
+    assertEquals(List.of(1, 0), List.of(pages.size(), allClears.size()));
   }
 
   @Test

@@ -337,7 +337,7 @@ class ProxyPairTest extends ScriptedCluster {
   }
 
   @Test
-  void aSecondCrashBesideANodeOnStandbyPagesOnce() {
+  void severalCrashesBesideANodeOnStandbyWarnOnce() {
     serve(ELASTIC);
     operate(TestRecords.standby("b"));
 
@@ -345,7 +345,7 @@ class ProxyPairTest extends ScriptedCluster {
     crashTheLastProxy();
     crashTheLastProxy();
 
-    assertEquals(List.of(Severity.WARNING, Severity.CRITICAL), severitiesOfFailingEverywhere());
+    assertEquals(List.of(Severity.WARNING), severitiesOfFailingEverywhere());
   }
 
   @Test
