@@ -145,7 +145,7 @@ class UnreachableNodeTest {
 
   /** The third time may be the one that lasts. */
   @Test
-  void theLossOfAllNodesIsAlertedEveryTime() {
+  void theLossOfAllNodesIsAlertedAfterEveryAllClear() {
     TestCluster cluster = TestCluster.serving(Specs.twoNodes().spec());
 
     for (int time = 0; time < 3; time++) {
@@ -154,7 +154,7 @@ class UnreachableNodeTest {
       cluster.schedule();
       cluster.actors.values().forEach(TestNode::reboot);
       cluster.advance(6);
-      cluster.schedule();
+      cluster.after(Duration.ofMinutes(12));
     }
 
     assertEquals(

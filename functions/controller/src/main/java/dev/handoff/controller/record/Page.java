@@ -14,15 +14,16 @@ import org.jspecify.annotations.Nullable;
  * @param since when the condition started
  * @param sentAt when the alert or its daily reminder was last sent
  * @param recoveredAt when the current recovery started, or null if the problem persists
- * @param disputedSince the time since which the group has seemed to serve clients except for a
- *     disputed failure of its outside check, or otherwise null
+ * @param seemedServedSince the time since which the group has seemed to serve clients although the
+ *     page stays open, or otherwise null. Either a failure of its outside check is disputed, or the
+ *     page has returned and stays open for longer
  */
 public record Page(
     Warning warning,
     Instant since,
     Instant sentAt,
     @Nullable Instant recoveredAt,
-    @Nullable Instant disputedSince) {
+    @Nullable Instant seemedServedSince) {
 
   /** Returns a group's unresolved critical warning of this kind, or empty if there is none. */
   public static Optional<Page> find(ClusterRecord record, WarningKind kind, String group) {
@@ -48,10 +49,10 @@ public record Page(
   }
 
   public Page withRecoveredAt(@Nullable Instant time) {
-    return new Page(warning, since, sentAt, time, disputedSince);
+    return new Page(warning, since, sentAt, time, seemedServedSince);
   }
 
-  public Page withDisputedSince(@Nullable Instant time) {
+  public Page withSeemedServedSince(@Nullable Instant time) {
     return new Page(warning, since, sentAt, recoveredAt, time);
   }
 }

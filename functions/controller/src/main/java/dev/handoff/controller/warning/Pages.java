@@ -3,6 +3,7 @@ package dev.handoff.controller.warning;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.controller.record.Page;
 import dev.handoff.events.ClusterEvent;
+import dev.handoff.events.Incident;
 import dev.handoff.events.IncidentSubject;
 import dev.handoff.events.Severity;
 import dev.handoff.events.Warning;
@@ -17,7 +18,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Ensures that one outage pages the operator only once. A page (the alert for a critical warning)
  * stays open until the recovery has lasted for {@link #MIN_RECOVERY_TIME}, as with {@code
- * keep_firing_for} in Prometheus. If the condition returns sooner, no new page is sent.
+ * keep_firing_for} in Prometheus. If the condition returns sooner, no new page is sent. A page that
+ * has returned soon after its all-clear stays open for {@link #EXTENSION_AFTER_RETURN} longer.
  *
  * <p>This class only decides which events are written. Placement and handovers read the active
  * warnings, which start and end with their conditions, so keeping a page open does not delay them.
@@ -26,6 +28,13 @@ public final class Pages {
 
   /** How long a problem must be known to be absent before its page is resolved. */
   static final Duration MIN_RECOVERY_TIME = Duration.ofSeconds(50);
+
+  /**
+   * How much longer a page stays open if it was sent within {@link Incident#RECURRENCE_WINDOW} of
+   * the last one's end. A problem that keeps returning then pages twice, instead of every few
+   * minutes.
+   */
+  private static final Duration EXTENSION_AFTER_RETURN = Duration.ofMinutes(10);
 
   private Pages() {}
 
@@ -38,8 +47,8 @@ public final class Pages {
       ClusterRecord record, Warning warning, Duration lasted, Instant now) {
     Optional<Page> openPage = findOpenPage(record, warning);
     // Page the operator again if the group seemed to have recovered since the last page, because
-    // this is probably a new outage. The last page stayed open only because a possibly faulty node
-    // still reported a failed outside check.
+    // this is probably a new outage. The last page stayed open only because it was extended, or
+    // because a possibly faulty node still reported a failed outside check.
     if (openPage.filter(page -> hasSeemedServedLongEnough(page, now)).isPresent()) {
       return raiseWarning(
           closePageWithoutRecovery(record, openPage.get(), "a new outage has begun", now),
@@ -115,9 +124,13 @@ public final class Pages {
     // status would miss a service that failed and was restarted between two evaluations.
     boolean hasFailedAgain =
         recoveryStart != null && outages.hasFailedBetween(group, recoveryStart, now);
-    Page tracked = page.withDisputedSince(disputedRecoveryStart(page, group, outages, now));
+    Page tracked = page.withSeemedServedSince(disputedRecoveryStart(page, group, outages, now));
+    // Stop adding up short outages once the group has seemed to recover, because the open page
+    // covers them. Only an unbroken outage then raises the warning, and pages again.
     return updateOrResolvePage(
-        record,
+        hasSeemedServedLongEnough(tracked, now)
+            ? removeEpisodes(record, page.warning().key())
+            : record,
         hasFailedAgain ? tracked.withRecoveredAt(null) : tracked,
         outages.isKnownToBeServed(group),
         MIN_RECOVERY_TIME.plus(outages.failureDetectionTime(group)),
@@ -134,14 +147,14 @@ public final class Pages {
   private static @Nullable Instant disputedRecoveryStart(
       Page page, String group, Outages outages, Instant now) {
     if (outages.isServedButDisputed(group)) {
-      return Objects.requireNonNullElse(page.disputedSince(), now);
+      return Objects.requireNonNullElse(page.seemedServedSince(), now);
     }
-    return hasSeemedServedLongEnough(page, now) ? page.disputedSince() : null;
+    return hasSeemedServedLongEnough(page, now) ? page.seemedServedSince() : null;
   }
 
   private static boolean hasSeemedServedLongEnough(Page page, Instant now) {
-    return page.disputedSince() != null
-        && !now.isBefore(page.disputedSince().plus(MIN_RECOVERY_TIME));
+    return page.seemedServedSince() != null
+        && !now.isBefore(page.seemedServedSince().plus(MIN_RECOVERY_TIME));
   }
 
   private static ClusterRecord updateOrResolvePage(
@@ -157,10 +170,24 @@ public final class Pages {
     // must have written it.
     Instant recoveryStart =
         Optional.ofNullable(page.recoveredAt()).filter(now::isAfter).orElse(now);
-    return page.isActiveIn(record) || now.isBefore(recoveryStart.plus(requiredRecoveryTime))
-        ? addOrReplacePage(record, page.withRecoveredAt(recoveryStart))
-        : removePageAndWarning(record, page.warning().key())
-            .withEvent(now, new ClusterEvent.WarningCleared(page.warning(), recoveryStart, null));
+    Instant due = recoveryStart.plus(requiredRecoveryTime);
+    Page recovering = page.withRecoveredAt(recoveryStart);
+    if (page.isActiveIn(record) || now.isBefore(due)) {
+      return addOrReplacePage(record, recovering);
+    }
+    if (hasReturned(record, page) && now.isBefore(due.plus(EXTENSION_AFTER_RETURN))) {
+      return addOrReplacePage(
+          record,
+          page.resolvesOnlyWhenServing()
+              ? recovering.withSeemedServedSince(recoveryStart)
+              : recovering);
+    }
+    return removePageAndWarning(record, page.warning().key())
+        .withEvent(now, new ClusterEvent.WarningCleared(page.warning(), recoveryStart, null));
+  }
+
+  private static boolean hasReturned(ClusterRecord record, Page page) {
+    return record.findOpenIncident(page.warning().key()).filter(i -> i.times() > 1).isPresent();
   }
 
   private static ClusterRecord closePageWithoutRecovery(
@@ -174,15 +201,20 @@ public final class Pages {
    * of the problem sends a new page.
    */
   private static ClusterRecord removePageAndWarning(ClusterRecord record, IncidentSubject key) {
-    var alerting = record.alerting();
+    var alerting = removeEpisodes(record, key).alerting();
     return record.withAlerting(
         alerting
             .withPages(
                 alerting.pages().stream().filter(p -> !p.warning().key().equals(key)).toList())
             .withWarnings(
-                alerting.warnings().stream().filter(w -> !w.warning().key().equals(key)).toList())
-            .withEpisodes(
-                alerting.episodes().stream().filter(e -> !e.warning().key().equals(key)).toList()));
+                alerting.warnings().stream().filter(w -> !w.warning().key().equals(key)).toList()));
+  }
+
+  private static ClusterRecord removeEpisodes(ClusterRecord record, IncidentSubject key) {
+    var alerting = record.alerting();
+    return record.withAlerting(
+        alerting.withEpisodes(
+            alerting.episodes().stream().filter(e -> !e.warning().key().equals(key)).toList()));
   }
 
   private static ClusterRecord addOrReplacePage(ClusterRecord record, Page page) {

@@ -96,7 +96,7 @@ class FlappingTest extends ScriptedCluster {
   void shortOutagesThatAreFarApartDoNotPage() {
     serve(SPEC);
 
-    repeat(4, "a", FaultKind.DROPS_CLIENTS, 55, 60);
+    repeat(4, "a", FaultKind.DROPS_CLIENTS, 55, 1000);
 
     assertEquals(0, pages());
   }
@@ -127,7 +127,7 @@ class FlappingTest extends ScriptedCluster {
   void pagesAndTheirResolutionsAreSentEveryTime() {
     serve(SPEC);
 
-    repeat(4, "a", FaultKind.DROPS_CLIENTS, 90, 150);
+    repeat(4, "a", FaultKind.DROPS_CLIENTS, 90, 780);
 
     assertEquals(4, pages());
     assertLastMailSays("alert cleared (no node served it)");
