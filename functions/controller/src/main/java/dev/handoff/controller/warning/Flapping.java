@@ -36,6 +36,12 @@ public final class Flapping {
    */
   private static final int MAX_ALERTED_INCIDENTS = 2;
 
+  /**
+   * The number of consecutive failovers whose result gets its own alert. It is higher, because that
+   * alert names the new owner.
+   */
+  private static final int MAX_ALERTED_FAILOVERS = 10;
+
   private Flapping() {}
 
   /**
@@ -115,8 +121,10 @@ public final class Flapping {
         case ClusterEvent.DriftFound e -> forAddressDrift(e.group());
         case ClusterEvent.OwnerChanged e when e.cause() instanceof Cause.Drift ->
             forAddressDrift(e.group());
-        // Suppress only the alert for the start of a failover. The alert for its end is always
-        // sent, because it names the new owner.
+        case ClusterEvent.OwnerChanged e when isInLongSeriesOfFailovers(e.cause(), incident) ->
+            forRepeatedFailovers(e.group());
+        case ClusterEvent.GroupStopped e when isInLongSeriesOfFailovers(e.cause(), incident) ->
+            forRepeatedFailovers(e.group());
         case ClusterEvent.HandoverBegun e
             when e.cause().isFailure() && !e.cause().movesOnlyAddresses() ->
             forRepeatedFailovers(e.group());
@@ -144,6 +152,15 @@ public final class Flapping {
     }
 
     /**
+     * Returns whether a handover is a failover or a restart after a fault, and so many have
+     * preceded it that its result needs no alert. The result of a switchover is always sent.
+     */
+    private static boolean isInLongSeriesOfFailovers(Cause cause, Incident incident) {
+      return incident.times() > MAX_ALERTED_FAILOVERS
+          && ((cause.isFailure() && !cause.isRollback()) || cause instanceof Cause.NodeEligible);
+    }
+
+    /**
      * Returns whether a group has reached its move limit again in the same series of incidents. The
      * first time has its own alert, and only the later alerts are suppressed.
      */
@@ -152,7 +169,7 @@ public final class Flapping {
     }
 
     private static Problem forRepeatedFailovers(@Nullable String group) {
-      return new Problem(group, null, null, group + " fails over");
+      return new Problem(group, null, null, group + " fails over or restarts");
     }
 
     private static Problem forUnreachableNode(String node) {
