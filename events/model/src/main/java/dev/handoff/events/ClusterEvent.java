@@ -1,6 +1,7 @@
 package dev.handoff.events;
 
 import dev.handoff.events.json.Extensible;
+import dev.handoff.events.json.OmittedIfFalse;
 import dev.handoff.events.spec.Monitor;
 import dev.handoff.events.spec.Probe;
 import dev.handoff.events.spec.SortedCopy;
@@ -259,6 +260,7 @@ public sealed interface ClusterEvent {
    * @param stopped the resources that do not run anywhere
    * @param blocked the services with {@code runs: everywhere} for which no node is eligible, but
    *     which are left running
+   * @param repeated whether an optional service has only failed another try, which needs no alert
    */
   record GroupPartiallyActive(
       String group,
@@ -268,7 +270,8 @@ public sealed interface ClusterEvent {
       List<String> stopped,
       List<String> blocked,
       Cause cause,
-      List<String> reasons)
+      List<String> reasons,
+      @OmittedIfFalse boolean repeated)
       implements ClusterEvent {
     public GroupPartiallyActive {
       running = List.copyOf(running);

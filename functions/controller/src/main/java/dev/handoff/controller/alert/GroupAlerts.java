@@ -195,7 +195,14 @@ final class GroupAlerts {
         .withWhy(formatAsBullets(reasons));
   }
 
-  static AlertContent forGroupPartiallyActive(ClusterEvent.GroupPartiallyActive event) {
+  /**
+   * Returns the alert for a group that runs only in part, or null if an optional service has only
+   * failed another try. The warning {@code optional-service-down} reminds the operator of that.
+   */
+  static @Nullable AlertContent forGroupPartiallyActive(ClusterEvent.GroupPartiallyActive event) {
+    if (event.repeated()) {
+      return null;
+    }
     String group = event.group();
     boolean isStoppedBySpec = event.cause() instanceof Cause.TargetRoleStopped;
     String stoppedText =

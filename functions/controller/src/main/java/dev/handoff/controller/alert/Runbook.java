@@ -41,14 +41,6 @@ final class Runbook {
       3. If Terraform manages the node, set 'source_dest_check = false' on its 'aws_instance' or 'aws_network_interface'. Otherwise Terraform will turn the check on again.
       4. If a switchover to NODE was refused in the meantime, clear that refusal:
           handoff cleanup GROUP
-      # fails-everywhere
-      1. If the email says 'The spec was changed shortly before', review the change of the spec. A monitor with the wrong port or path reports a healthy service as failed. If you find a mistake, correct the spec and run 'handoff apply cluster.yaml'.
-      2. If the email says 'still starting after its start-timeout', read the service's log on NODE with 'journalctl -u UNIT'. If the unit is making progress, as in a crash recovery, wait: Handoff lets it finish, but an apply that changes the service may begin the start again. If it hangs, stop it with 'sudo systemctl stop UNIT', and Handoff retries.
-      3. If the service runs and only fails its monitor, suspect overload, which a failover cannot fix. Check the load on NODE, and look in the log for a limit on connections, such as 'worker_connections' in nginx or 'MaxRequestWorkers' in Apache. Both write it to their error log in '/var/log'. Then look for a shared dependency of the monitor, such as a database or a host behind a tunnel.
-      4. Otherwise log in to NODE, run 'sudo handoff-beacon check', and read the service's log with 'journalctl -u UNIT'.
-      5. To stop the restarts while you work, run 'handoff maintenance on', and afterwards 'handoff maintenance off'.
-      6. Only after the fix, clear the failures, so that the group can fail over again. During an overload, clearing them causes more failovers:
-          handoff cleanup GROUP
       # address-contested
       1. Run 'handoff history --kind drift-found' to see where the address was found. The cloud's audit log names the caller.
       2. Look for Pacemaker, keepalived or a cron job on the nodes, and for a pipeline that runs Terraform. Run 'handoff status --all' to check whether a second cluster uses the same address.
@@ -236,11 +228,23 @@ final class Runbook {
       2. If the email says 'on-fail: block', check whether the service still runs there, because Handoff has not stopped it.
       3. Then clear the failure, so that Handoff manages the service again:
           handoff cleanup SERVICE NODE
+      # fails-everywhere
+      1. If the email says 'The spec was changed shortly before', review the change of the spec. A monitor with the wrong port or path reports a healthy service as failed. If you find a mistake, correct the spec and run 'handoff apply cluster.yaml'.
+      2. If the email says 'still starting after its start-timeout', read the service's log on NODE with 'journalctl -u UNIT'. If the unit is making progress, as in a crash recovery, wait: Handoff lets it finish, but an apply that changes the service may begin the start again. If it hangs, stop it with 'sudo systemctl stop UNIT', and Handoff retries.
+      3. If the service runs and only fails its monitor, suspect overload, which a failover cannot fix. Check the load on NODE, and look in the log for a limit on connections, such as 'worker_connections' in nginx or 'MaxRequestWorkers' in Apache. Both write it to their error log in '/var/log'. Then look for a shared dependency of the monitor, such as a database or a host behind a tunnel.
+      4. Otherwise log in to NODE, run 'sudo handoff-beacon check', and read the service's log with 'journalctl -u UNIT'.
+      5. To stop the restarts while you work, run 'handoff maintenance on', and afterwards 'handoff maintenance off'.
+      6. Only after the fix, clear the failures, so that the group can fail over again. During an overload, clearing them causes more failovers:
+          handoff cleanup GROUP
       # failure-not-handled
       1. Ask whether someone is working on the service.
       2. If the spec is the reason, start the service yourself on NODE with 'sudo systemctl start UNIT'.
       3. If maintenance mode is the reason, turn it off so that Handoff restarts the service:
           handoff maintenance off
+      # optional-service-down
+      1. On NODE, read the service's log with 'journalctl -u UNIT', and fix the cause. If you do not need the service, set 'target-role: stopped' on it in the spec instead.
+      2. After the fix, clear its failures so that Handoff starts it now:
+          handoff cleanup GROUP NODE
       # never-passed
       1. The email says who applied the change, and when. Run 'handoff history' to see what changed.
       2. If the spec is right, repair the service. Otherwise correct the spec:

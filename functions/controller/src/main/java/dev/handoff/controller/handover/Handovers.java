@@ -485,7 +485,23 @@ public final class Handovers {
             inactive.stream().filter(name -> !blocked.contains(name)).toList(),
             blocked,
             bySpec ? new Cause.TargetRoleStopped() : new Cause.NoEligibleNode(),
-            context.placement().reasons()));
+            context.placement().reasons(),
+            isOptionalServiceStillDown(context, assignment)));
+  }
+
+  /**
+   * Returns whether the group lacks an optional service that has been down since an earlier try.
+   */
+  private static boolean isOptionalServiceStillDown(
+      HandoverContext context, Assignment assignment) {
+    return RequiredResources.areOptional(context.group(), assignment.inactive())
+        && ActiveWarning.find(
+                context.record(), WarningKind.OPTIONAL_SERVICE_DOWN, context.group().name())
+            .map(ActiveWarning::warning)
+            .filter(down ->
+                assignment.inactive().getFirst().equals(down.resource())
+                    && Objects.equals(assignment.owner(), down.node()))
+            .isPresent();
   }
 
   private static Step advanceRunningGroup(HandoverContext context, Assignment assignment) {

@@ -12,12 +12,15 @@ import dev.handoff.events.OperatorCommand;
 import dev.handoff.events.Warning;
 import dev.handoff.events.WarningKind;
 import dev.handoff.simulation.fault.FaultKind;
+import dev.handoff.simulation.invariant.Fact;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A service that has {@code critical: false}, like all after it, bars no node and pages nobody. */
 final class OptionalServiceTest extends ScriptedCluster {
@@ -41,6 +44,17 @@ final class OptionalServiceTest extends ScriptedCluster {
       """;
 
   private static final String ON_OWNER = EVERYWHERE.replace(", runs: everywhere", "");
+
+  private static final String ALERTS = "alerts: {topic: 'arn:aws:sns:eu-west-1:123456789012:t'}";
+
+  private final List<String> mails = new ArrayList<>();
+
+  @Override
+  void observe(Fact fact) {
+    if (fact instanceof Fact.Received received) {
+      mails.add(received.alert().subject());
+    }
+  }
 
   /** Crashes a service and keeps it from starting again. */
   private void breakService(String node, int service) {
@@ -224,5 +238,33 @@ final class OptionalServiceTest extends ScriptedCluster {
     breakService("a", EXPORTER);
 
     assertEquals(List.of(), running("store"));
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void whileItStaysBrokenItMailsOnceADay(boolean runsEverywhere) {
+    start((runsEverywhere ? EVERYWHERE : ON_OWNER) + ALERTS);
+    mails.clear();
+
+    breakService("a", EXPORTER);
+    pass(Duration.ofHours(25));
+
+    assertEquals(2, mails.size(), mails::toString);
+    assertTrue(mails.getLast().contains("exporter is still down on a"), mails::toString);
+  }
+
+  @Test
+  void aNewFailureAfterItsRecoveryMailsAgain() {
+    start(ON_OWNER + ALERTS);
+    Runnable repair = begin("a", FaultKind.START_FAILS, EXPORTER);
+    begin("a", FaultKind.SERVICE_CRASH, EXPORTER).run();
+    pass(Duration.ofMinutes(2));
+    repair.run();
+    pass(Duration.ofMinutes(15));
+    mails.clear();
+
+    breakService("a", EXPORTER);
+
+    assertEquals(1, mails.size(), mails::toString);
   }
 }

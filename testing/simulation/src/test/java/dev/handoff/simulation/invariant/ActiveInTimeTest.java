@@ -136,7 +136,7 @@ class ActiveInTimeTest {
     List<String> none = List.of();
     cluster.commits(
         new ClusterEvent.GroupPartiallyActive(
-            "web", "node-b", 2, none, none, none, new Cause.NoEligibleNode(), none));
+            "web", "node-b", 2, none, none, none, new Cause.NoEligibleNode(), none, false));
 
     assertEquals(List.of("db is NEW on null, though [node-a, node-b] may run it"), problems());
   }
