@@ -7,6 +7,7 @@ import dev.handoff.controller.evaluation.Trigger;
 import dev.handoff.controller.record.Phase;
 import dev.handoff.events.spec.Rule;
 import dev.handoff.events.spec.Score;
+import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -81,5 +82,35 @@ class UnreadableNodeTest {
   private void unreadable(String node) {
     cluster.channel.throttled(node, true);
     cluster.evaluate(Trigger.SCHEDULE);
+  }
+
+  @Test
+  void oneFailedReadOfTheLastNodePagesNobody() {
+    loseTheBackup();
+
+    unreadable("node-a");
+    cluster.channel.throttled("node-a", false);
+    cluster.schedule();
+    cluster.schedule();
+
+    assertEquals(List.of(), cluster.pages());
+  }
+
+  @Test
+  void readsOfTheLastNodeThatKeepFailingPageThatTheGroupIsDown() {
+    loseTheBackup();
+
+    unreadable("node-a");
+    cluster.schedule();
+
+    assertEquals(1, cluster.pages().size());
+    String subject = cluster.pages().getFirst().subject();
+    assertTrue(subject.contains("no node serves it"), subject);
+  }
+
+  private void loseTheBackup() {
+    cluster.node("node-b").die();
+    cluster.schedule();
+    cluster.schedule();
   }
 }

@@ -71,6 +71,10 @@ public record ClusterLiveness(Map<String, LivenessVerdict> byNode) {
     return nodes().stream().noneMatch(this::isAlive);
   }
 
+  public boolean anyUnreadable() {
+    return nodes().stream().anyMatch(this::isUnreadable);
+  }
+
   /** Returns whether the cluster has nodes, and none of their heartbeats could be read. */
   public boolean allUnreadable() {
     return !byNode.isEmpty() && nodes().stream().allMatch(this::isUnreadable);
