@@ -17,6 +17,8 @@ import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * The only exclusive part is an address on the interface, so node-a serves until that has moved.
@@ -136,5 +138,41 @@ class AddressesFirstTest {
 
     assertEquals(new Place.AtNode("node-a"), place(cluster, IP));
     assertNeverStoppedOnA(cluster);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"node-a", "node-b"})
+  void aFailedReadOfAHeartbeatDoesNotCancelTheMove(String node) {
+    TestCluster cluster = beginSlowMove();
+
+    cluster.channel.throttled(node, true);
+    cluster.evaluate();
+
+    assertEquals("node-b", cluster.group().destination());
+  }
+
+  @Test
+  void readsThatFailForAHeartbeatTimeoutCancelTheMove() {
+    TestCluster cluster = beginSlowMove();
+
+    cluster.channel.throttled("node-b", true);
+    cluster.clock.advance(cluster.spec.beat().timeout());
+    cluster.node("node-a").beat();
+    cluster.evaluate();
+
+    assertEquals("node-a", cluster.group().destination());
+  }
+
+  /** Returns a cluster whose address is on its way to node-b, because node-a's proxy has failed. */
+  private static TestCluster beginSlowMove() {
+    TestCluster cluster = TestCluster.serving(WEB.spec());
+    cluster.schedule();
+    cluster.addresses.failNext(
+        IP.name(), Collections.nCopies(30, Fault.APPLY_LATE).toArray(Fault[]::new));
+    cluster.node("node-a").fail("web", "httpd", false);
+    cluster.node("node-a").fail("web", "httpd", false);
+    cluster.advance(1);
+    assertTrue(cluster.group().areAddressesMovingAhead(), cluster.group()::toString);
+    return cluster;
   }
 }

@@ -28,6 +28,8 @@ import java.util.stream.Stream;
  */
 final class AddressesFirst {
 
+  private static final Duration REREAD_DELAY = Duration.ofMillis(500);
+
   private AddressesFirst() {}
 
   /**
@@ -36,6 +38,10 @@ final class AddressesFirst {
    */
   static Optional<Step> findNextStep(HandoverContext context, Assignment assignment) {
     String chosenNode = context.placement().node();
+    if (!Objects.equals(chosenNode, assignment.destination())
+        && hasReadFailedEarlyInMove(context, assignment)) {
+      return Optional.of(new Step.RequeueAfter(assignment, REREAD_DELAY));
+    }
     if (chosenNode == null) {
       return Optional.empty();
     }
@@ -60,6 +66,22 @@ final class AddressesFirst {
             && shouldMoveAddressesFirst(context, assignment)
         ? Optional.of(startAddressMove(context, assignment, chosenNode))
         : Optional.empty();
+  }
+
+  /**
+   * Returns whether the addresses began to move less than a heartbeat timeout ago, and the
+   * heartbeat of the old or the next owner could not be read. Placement then avoids the move, but a
+   * failed read is no reason to cancel or redirect it.
+   */
+  private static boolean hasReadFailedEarlyInMove(HandoverContext context, Assignment assignment) {
+    return assignment.areAddressesMovingAhead()
+        && assignment.phase() instanceof Phase.Moving phase
+        && (context.liveness().isUnreadable(assignment.owner())
+            || context.liveness().isUnreadable(assignment.destination()))
+        && Duration.between(phase.handover().begun(), context.now())
+                .abs()
+                .compareTo(context.cluster().beat().timeout())
+            < 0;
   }
 
   /**
