@@ -1,7 +1,10 @@
 package dev.handoff.simulation.invariant;
 
+import dev.handoff.events.Beat;
 import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.JournalEntry;
+import dev.handoff.events.ResourceReport;
+import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.Constraint;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -27,6 +30,10 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A start is excused if the order is not symmetrical and a part of {@code then} already runs on
  * the node, because waiting would stop that part.
+ *
+ * <p>A node restarts failed services without asking the controller, so such a restart is not
+ * ordered. This matters if a node gets a group that it already runs, for example by adoption. The
+ * services that ran there may start again at any time, until the node is ordered to stop the group.
  *
  * <p>A stop is excused if either node has had a recent fault, because a node then acts without
  * waiting for the controller. Violations are printed as {@code order-obeyed}.
@@ -57,6 +64,12 @@ final class OrderObeyed implements Invariant {
   private final Map<String, List<Handover>> handoversByGroup = new HashMap<>();
   private final Map<GroupOnNode, LoggedOrder> lastLoggedOrders = new HashMap<>();
 
+  /**
+   * The services that a node already ran when it got a group, and has not been ordered to stop
+   * since, by their names on the machine.
+   */
+  private final Map<GroupOnNode, List<String>> servicesKeptRunning = new HashMap<>();
+
   @Override
   public String name() {
     return "order-obeyed";
@@ -69,9 +82,13 @@ final class OrderObeyed implements Invariant {
       case Fact.MachineLogged(_, String node, String message) when !handoversByGroup.isEmpty() -> {
         Matcher order = ORDER_LOG_LINE.matcher(message);
         if (order.matches()) {
+          GroupOnNode groupOnNode = new GroupOnNode(order.group(1), node);
+          boolean isBackupOrder = order.group(2).equals("backup");
           lastLoggedOrders.put(
-              new GroupOnNode(order.group(1), node),
-              new LoggedOrder(order.group(2).equals("backup"), Long.parseLong(order.group(3))));
+              groupOnNode, new LoggedOrder(isBackupOrder, Long.parseLong(order.group(3))));
+          if (isBackupOrder) {
+            servicesKeptRunning.remove(groupOnNode);
+          }
         }
       }
       case Fact.ServiceChanged(_, String node, String service, boolean runs)
@@ -99,6 +116,7 @@ final class OrderObeyed implements Invariant {
         || !before.spec().withoutMembers().equals(after.spec().withoutMembers())) {
       handoversByGroup.clear();
       lastLoggedOrders.clear();
+      servicesKeptRunning.clear();
       return;
     }
     for (JournalEntry entry : commit.entries()) {
@@ -111,8 +129,27 @@ final class OrderObeyed implements Invariant {
         handoversByGroup
             .computeIfAbsent(begun.group(), _ -> new ArrayList<>())
             .add(new Handover(begun.epoch(), begun.to(), nowNanos, completesPartialStart));
+        Optional.ofNullable(begun.to())
+            .flatMap(commit.view()::beat)
+            .ifPresent(beat ->
+                servicesKeptRunning.put(
+                    new GroupOnNode(begun.group(), beat.node()),
+                    servicesReportedAsRunning(beat, after.spec())));
       }
     }
+  }
+
+  /** Returns the services that run according to a heartbeat, by their names on the machine. */
+  private static List<String> servicesReportedAsRunning(Beat beat, ClusterSpec spec) {
+    return spec.groups().stream()
+        .flatMap(group -> group.controlledServices().stream())
+        .filter(service ->
+            beat.resource(service.name())
+                .filter(report ->
+                    report.state() == ResourceReport.State.RUNNING || report.neverPassed() != null)
+                .isPresent())
+        .map(NodeGroundTruth::nameOnMachine)
+        .toList();
   }
 
   private static Stream<Constraint.Order> mandatoryOrderConstraints(GroundTruth truth) {
@@ -132,7 +169,10 @@ final class OrderObeyed implements Invariant {
     Handover orderingHandover = findHandoverBehindLastOrder(order.then(), node);
     if (orderingHandover == null
         || (orderingHandover.completesPartialStart() && !order.isSymmetrical())
-        || !controlledServicesOf(order.then(), truth).contains(service)) {
+        || !controlledServicesOf(order.then(), truth).contains(service)
+        || servicesKeptRunning
+            .getOrDefault(new GroupOnNode(order.then(), node), List.of())
+            .contains(service)) {
       return;
     }
     List<Handover> handoversOfFirst = handoversByGroup.getOrDefault(order.first(), List.of());

@@ -1,6 +1,7 @@
 package dev.handoff.simulation.chaos;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.handoff.controller.TestRecords;
@@ -149,6 +150,27 @@ class StartOrderTest extends OrderedCluster {
 
     assertEquals(new Place.AtNode("b"), cloud.addresses().place(record().spec(), address));
     assertTrue(actions.contains("start db b"), actions::toString);
+  }
+
+  @Test
+  void adoptedServiceIsRestartedAfterACrashWhileTheGroupBeforeItIsStillStarting() {
+    String managed = spec(true, true, false);
+    apply(boot(managed.replace("{resources:", "{managed: false, resources:")));
+    pass(Duration.ofMinutes(1));
+    begin("a", FaultKind.FOREIGN_START, 1);
+    pass(Duration.ofMinutes(1));
+    begin("a", FaultKind.START_HANGS, 2);
+    apply(managed);
+    pass(Duration.ofSeconds(20));
+    actions.clear();
+
+    begin("a", FaultKind.SERVICE_CRASH, 1);
+    pass(Duration.ofSeconds(20));
+
+    assertEquals(
+        List.of("stop db a", "start db a"),
+        actions.stream().filter(action -> action.contains("db")).toList());
+    assertFalse(runningAt.getOrDefault("start db a", Set.of()).contains("fs a"));
   }
 
   /** Applies a first spec while fs, the first group of the chain, starts on no node. */

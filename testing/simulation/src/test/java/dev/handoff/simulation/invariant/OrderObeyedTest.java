@@ -8,8 +8,10 @@ import dev.handoff.config.SpecResult;
 import dev.handoff.events.Cause;
 import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.OperatorCommand;
+import dev.handoff.events.ResourceReport;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /** The group db comes before web, and both move from node-a to node-b. */
@@ -57,6 +59,35 @@ class OrderObeyedTest {
   }
 
   @Test
+  void nodeMayRestartAServiceThatRanThereWhenItGotTheGroup() {
+    nodeBGetsWebWhileHttpdIs(ResourceReport.State.RUNNING);
+
+    cluster.see(new Fact.ServiceChanged("shop", "node-b", "httpd", true));
+
+    assertEquals(List.of(), cluster.broken());
+  }
+
+  @Test
+  void serviceThatWasStoppedWhenTheNodeGotTheGroupMustWait() {
+    nodeBGetsWebWhileHttpdIs(ResourceReport.State.STOPPED);
+
+    cluster.see(new Fact.ServiceChanged("shop", "node-b", "httpd", true));
+
+    assertEquals(List.of("httpd starts on node-b before db runs"), cluster.broken());
+  }
+
+  @Test
+  void serviceThatRanMustWaitOnceItsNodeHasBeenOrderedToStopIt() {
+    nodeBGetsWebWhileHttpdIs(ResourceReport.State.RUNNING);
+    cluster.see(new Fact.MachineLogged("shop", "node-b", "web: backup, epoch 4"));
+    cluster.see(new Fact.MachineLogged("shop", "node-b", "web: active, epoch 4"));
+
+    cluster.see(new Fact.ServiceChanged("shop", "node-b", "httpd", true));
+
+    assertEquals(List.of("httpd starts on node-b before db runs"), cluster.broken());
+  }
+
+  @Test
   void dbMayNotStopWhileWebRuns() {
     cluster.truth.node("node-a").setRunning("httpd", true);
     cluster.see(new Fact.StopBegun("shop", "node-a", "postgres"));
@@ -72,5 +103,14 @@ class OrderObeyedTest {
     cluster.see(new Fact.StopBegun("shop", "node-a", "postgres"));
 
     assertEquals(List.of(), cluster.broken());
+  }
+
+  private void nodeBGetsWebWhileHttpdIs(ResourceReport.State state) {
+    var httpd =
+        new ResourceReport("httpd", state, 0, null, null, null, null, null, false, null, null);
+    cluster.readings = Map.of("node-b", CheckedCluster.heard("node-b", httpd));
+    cluster.commits(
+        new ClusterEvent.HandoverBegun("web", null, "node-b", 4, new Cause.FirstStart()));
+    cluster.see(new Fact.MachineLogged("shop", "node-b", "web: active, epoch 4"));
   }
 }
