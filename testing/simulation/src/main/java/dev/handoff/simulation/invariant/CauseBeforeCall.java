@@ -32,6 +32,7 @@ final class CauseBeforeCall implements Invariant {
    */
   private final Map<Destination, Long> supersededAtNanos = new HashMap<>();
 
+  /** The groups with a drift in the journal that no handover has named as its cause yet. */
   private final Set<String> groupsWithReportedDrift = new HashSet<>();
 
   @Override
@@ -62,7 +63,7 @@ final class CauseBeforeCall implements Invariant {
     switch (event) {
       case ClusterEvent.HandoverBegun begun -> {
         if (begun.cause() instanceof Cause.Drift
-            && !groupsWithReportedDrift.contains(begun.group())) {
+            && !groupsWithReportedDrift.remove(begun.group())) {
           violations.report(begun + ", but no entry records that drift");
         }
         supersededAtNanos.replaceAll((destination, atNanos) ->

@@ -26,6 +26,14 @@ public record InvocationView(
         : Optional.empty();
   }
 
+  /**
+   * Returns whether the heartbeat that the invocation has read says that the node is shutting down
+   * or has shut down.
+   */
+  boolean hasReadShutdownOf(String node) {
+    return beat(node).filter(beat -> beat.leaving() || beat.beacon().shuttingDown()).isPresent();
+  }
+
   List<Beat> beats() {
     return readings.keySet().stream().flatMap(node -> beat(node).stream()).toList();
   }

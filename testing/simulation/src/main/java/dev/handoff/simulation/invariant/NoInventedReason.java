@@ -1,9 +1,11 @@
 package dev.handoff.simulation.invariant;
 
+import dev.handoff.events.Beat;
 import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.OperatorCommand;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.NodeSpec;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
@@ -12,7 +14,8 @@ import java.util.Optional;
 /**
  * Checks invariant 18: a node is excluded only by a real command or a real failure. Every spec
  * change, standby, ban, failure and shutdown in the journal must have really happened, and a
- * command that lifts a restriction must take effect.
+ * command that lifts a restriction must take effect. A failure or a shutdown must also be new, so
+ * that an old one cannot exclude a node a second time.
  *
  * <p>The other checkers accept these journal entries as reasons to avoid a node, so a controller
  * that invented one would otherwise go unnoticed. For that reason this checker excuses nothing.
@@ -20,6 +23,15 @@ import java.util.Optional;
  * Violations are printed as {@code no-invented-reason}.
  */
 final class NoInventedReason implements Invariant {
+  /** How long a beacon may need to report a failure, in addition to one heartbeat timeout. */
+  private static final Duration MAX_REPORTING_DELAY = Duration.ofSeconds(15);
+
+  /**
+   * For each node, when the state store received the latest heartbeat whose failures the controller
+   * has certainly counted.
+   */
+  private final Map<String, Long> countedBeatStoredNanos = new HashMap<>();
+
   /**
    * The commands that should lift a standby, a ban or maintenance mode, by the invocation that
    * handles each. A command is removed once the restriction has ended. If it is still here when the
@@ -51,11 +63,43 @@ final class NoInventedReason implements Invariant {
       }
       default -> {}
     }
-    if (fact instanceof Fact.RecordChanged) {
+    if (fact instanceof Fact.RecordChanged change) {
+      recordCountedBeats(change, truth);
       pendingLiftCommands
           .values()
           .removeIf(command -> !liftsActiveRestriction(command, truth, nowNanos));
     }
+  }
+
+  /**
+   * Records the heartbeats whose failures a commit has counted. A new spec, or a record that is
+   * restored or removed, discards what is known, because the controller may then count old failures
+   * again.
+   */
+  private void recordCountedBeats(Fact.RecordChanged change, GroundTruth truth) {
+    if (!(change instanceof Fact.Committed commit)
+        || commit.events().stream().anyMatch(ClusterEvent.SpecApplied.class::isInstance)) {
+      countedBeatStoredNanos.clear();
+    } else if (commit.events().stream().anyMatch(NoInventedReason::showsThatFailuresWereCounted)) {
+      for (Beat beat : commit.view().beats()) {
+        NodeGroundTruth node = truth.node(beat.node());
+        // The time of storing is known only for the node's latest heartbeat.
+        if (node.storedBeatBoot().equals(beat.boot())
+            && node.storedBeatSequence() == beat.sequence()) {
+          countedBeatStoredNanos.put(beat.node(), node.lastBeatStoredNanos());
+        }
+      }
+    }
+  }
+
+  /**
+   * Returns whether the controller writes this entry only after it has counted the failures in the
+   * heartbeats. Other commits, such as that of an operator's command, may leave them for later.
+   */
+  private static boolean showsThatFailuresWereCounted(ClusterEvent event) {
+    return event instanceof ClusterEvent.HandoverBegun
+        || event instanceof ClusterEvent.ResourceFailed
+        || event instanceof ClusterEvent.ResourceRecovered;
   }
 
   /**
@@ -84,7 +128,7 @@ final class NoInventedReason implements Invariant {
    * Returns a violation message if a journal entry reports something that did not happen, and empty
    * otherwise.
    */
-  private static Optional<String> describeInventedReason(
+  private Optional<String> describeInventedReason(
       ClusterEvent event, InvocationView view, GroundTruth truth, long nowNanos) {
     OperatorCommand sentCommand = truth.commandOf(view);
     return Optional.ofNullable(
@@ -106,7 +150,7 @@ final class NoInventedReason implements Invariant {
                   + journaledCommand.describe()
                   + "' is carried out, which no operator has asked for";
           case ClusterEvent.NodeShutDown(String node)
-              when truth.node(node).shutdownAnnouncedNanos() < 0 ->
+              when truth.node(node).shutdownAnnouncedNanos() < 0 || !view.hasReadShutdownOf(node) ->
               node + " counts as shut down, but has not announced that";
           case ClusterEvent.ResourceFailed failed
               when !hasRealFailureCause(failed.resource(), failed.node(), truth) ->
@@ -114,6 +158,9 @@ final class NoInventedReason implements Invariant {
                   + " has a fail-count on "
                   + failed.node()
                   + ", but never failed there";
+          case ClusterEvent.ResourceFailed failed when isOldFailure(failed, truth) ->
+              "%s has a new failure on %s, but has not failed there again"
+                  .formatted(failed.resource(), failed.node());
           case ClusterEvent.StartFailed failed
               when !hasRealStartFailureCause(failed, view, truth) ->
               failed.group()
@@ -137,6 +184,24 @@ final class NoInventedReason implements Invariant {
         .flatMap(group -> group.services().stream())
         .filter(service -> JournalState.namesResourceOrItsGroup(target, service.name(), spec))
         .anyMatch(truth.node(node)::hasRealFailureCause);
+  }
+
+  /**
+   * Returns whether the service's latest real failure had ended well before a heartbeat whose
+   * failures the controller has already counted.
+   */
+  private boolean isOldFailure(ClusterEvent.ResourceFailed failed, GroundTruth truth) {
+    Long countedNanos = countedBeatStoredNanos.get(failed.node());
+    if (countedNanos == null) {
+      return false;
+    }
+    long sinceNanos =
+        countedNanos - MAX_REPORTING_DELAY.plus(truth.slowestBeatSettings().timeout()).toNanos();
+    return Objects.requireNonNull(truth.intent()).spec().groups().stream()
+        .flatMap(group -> group.services().stream())
+        .filter(service -> service.name().equals(failed.resource()))
+        .anyMatch(
+            service -> !truth.node(failed.node()).hadRealFailureCauseSince(service, sinceNanos));
   }
 
   /**

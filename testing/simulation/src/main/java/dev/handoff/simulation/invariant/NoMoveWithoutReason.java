@@ -276,6 +276,8 @@ final class NoMoveWithoutReason implements Invariant {
           Optional.of("it has no notice");
       case Cause.NodeShutDown cause when truth.node(cause.node()).shutdownAnnouncedNanos() < 0 ->
           Optional.of("it never left");
+      case Cause.NodeShutDown cause when !view.hasReadShutdownOf(cause.node()) ->
+          Optional.of("its heartbeat announces no shutdown");
       case Cause.NodeRebooted cause
           when !hasRebooted(cause.node(), begun.group(), view, truth, violations) ->
           Optional.of("it has not");
@@ -284,6 +286,8 @@ final class NoMoveWithoutReason implements Invariant {
               .node(cause.node())
               .hasRealFailureCause(nameOnMachine(spec, cause.resource())) ->
           Optional.of("nothing was wrong with it");
+      case Cause.ServiceFailed cause when lacksRecentFailCount(cause, view, spec, truth) ->
+          Optional.of("it has no fail-count there");
       case Cause.BetterNode _,
           Cause.NoEligibleNode _,
           Cause.OutsideCheckFailed _,
@@ -323,6 +327,19 @@ final class NoMoveWithoutReason implements Invariant {
       violations.excuse(Excuse.OVERTAKEN_BEAT);
     }
     return overtaken;
+  }
+
+  /**
+   * Returns whether the service that a cause names has had no fail-count on its node recently, for
+   * example because its failures have expired or were cleared.
+   */
+  private static boolean lacksRecentFailCount(
+      Cause.ServiceFailed cause, InvocationView view, ClusterSpec spec, GroundTruth truth) {
+    long sinceNanos = view.begunNanos() - MAX_CAUSE_AGE_NANOS;
+    return spec.groups().stream()
+        .flatMap(group -> group.services().stream())
+        .filter(service -> service.name().equals(cause.resource()))
+        .anyMatch(service -> !truth.node(cause.node()).hasFailCount(service, sinceNanos));
   }
 
   private static String nameOnMachine(ClusterSpec spec, String resource) {

@@ -12,7 +12,9 @@
  *       NodeGroundTruth} for each machine.
  *   <li>The {@link Ledger} holds what the operators have asked for ({@link OperatorIntent}) and
  *       what the journal has reported ({@link JournalState}). No checker reads the controller's
- *       record, because a faulty controller could use it to justify its own mistakes.
+ *       record, because a faulty controller could use it to justify its own mistakes. For the same
+ *       reason, {@link NoInventedReason} and {@link NoMoveWithoutReason} check that each reason in
+ *       the journal is real and not out of date.
  *   <li>A checker implements {@link Invariant}, and reports a {@link Violation} if its rule is
  *       broken. If a documented exception applies, it counts an {@link Excuse} instead.
  * </ul>

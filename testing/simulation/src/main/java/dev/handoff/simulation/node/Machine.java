@@ -616,6 +616,11 @@ public final class Machine {
     truth.fullyStarted(service).set(up, queue.nowNanos());
   }
 
+  /** Tells the checkers that a service has started or passed a check. */
+  void noteWorks(String service) {
+    truth.recordServiceWorks(service, queue.nowNanos());
+  }
+
   /** Shows the checkers that the beacon ends a service which runs. */
   void stopping(String service) {
     cloud.history().emit(new Fact.StopBegun(cluster, name, service));

@@ -61,6 +61,17 @@ class CauseBeforeCallTest {
   }
 
   @Test
+  void oneJournaledDriftDoesNotJustifyASecondRepair() {
+    cluster.commits(new ClusterEvent.DriftFound("web", "eip", "node-a"));
+    begins(new Cause.Drift());
+
+    begins(new Cause.Drift());
+
+    assertEquals(1, cluster.broken().size());
+    assertTrue(cluster.broken().getFirst().endsWith("but no entry records that drift"));
+  }
+
+  @Test
   void aLaterHandoverEndsTheAnnouncement() {
     begins(new Cause.NodeUnreachable("node-a"));
     cluster.commits(

@@ -226,6 +226,19 @@ final class CheckedCluster {
             beat(node, "boot", List.of(), List.of(report), BeaconReport.EMPTY, null), nowNanos);
   }
 
+  /** A node's last heartbeat announces its shutdown, and the functions read only that heartbeat. */
+  void announcesShutdown(String node) {
+    truth.node(node).recordGenuineBeat("boot", 1, true, nowNanos);
+    Beat beat =
+        Beat.builder("shop", node, "boot")
+            .sequence(1)
+            .uptime(Duration.ofMinutes(1))
+            .planVersion("plan")
+            .leaving(true)
+            .build();
+    readings = Map.of(node, new NodeReading.Heard(beat, null));
+  }
+
   void pass(Duration time) {
     nowNanos += time.toNanos();
   }

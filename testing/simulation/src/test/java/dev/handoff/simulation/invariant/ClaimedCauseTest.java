@@ -4,8 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.handoff.events.Cause;
 import dev.handoff.events.ClusterEvent;
+import dev.handoff.events.Order;
+import dev.handoff.events.Role;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /** A handover from node-a to node-b begins, and its entry claims a cause that is true, or false. */
@@ -35,15 +38,43 @@ class ClaimedCauseTest {
   }
 
   @Test
+  void aShutdownThatTheHeartbeatAnnouncesIsACause() {
+    cluster.announcesShutdown("node-a");
+
+    assertEquals(List.of(), begins(new Cause.NodeShutDown("node-a")));
+  }
+
+  @Test
+  void aShutdownFromWhichTheNodeHasReturnedIsReported() {
+    cluster.announcesShutdown("node-a");
+    cluster.readings = Map.of("node-a", CheckedCluster.heardIn("second boot", "node-a"));
+
+    assertReported(new Cause.NodeShutDown("node-a"), "its heartbeat announces no shutdown");
+  }
+
+  @Test
   void aFailureOfAServiceThatWorkedIsReported() {
     assertReported(new Cause.ServiceFailed("httpd", "node-a", 2, 2), "nothing was wrong with it");
   }
 
   @Test
   void aServiceThatWasMadeToFailIsACause() {
-    cluster.truth.node("node-a").recordServiceFailure("httpd");
+    cluster.fails("node-a", 2, null);
 
     assertEquals(List.of(), begins(new Cause.ServiceFailed("httpd", "node-a", 2, 2)));
+  }
+
+  @Test
+  void aFailureThatWasClearedLongAgoIsReported() {
+    cluster.fails("node-a", 2, null);
+    cluster.orders(
+        "node-a",
+        "boot",
+        cluster.version,
+        Order.forWholeGroup("web", 2, Role.ACTIVE, Map.of("httpd", 2L)));
+    cluster.nowNanos = LONG_AFTER;
+
+    assertReported(new Cause.ServiceFailed("httpd", "node-a", 2, 2), "it has no fail-count there");
   }
 
   @Test

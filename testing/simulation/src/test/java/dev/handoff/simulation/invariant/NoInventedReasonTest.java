@@ -3,10 +3,12 @@ package dev.handoff.simulation.invariant;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.handoff.controller.TestRecords;
+import dev.handoff.events.Cause;
 import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.OperatorCommand;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -14,6 +16,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** The journal gets a reason to keep web off node-b. */
 class NoInventedReasonTest {
   private static final OperatorCommand BAN = TestRecords.ban("web", "node-b", null);
+  private static final ClusterEvent FAILED =
+      new ClusterEvent.ResourceFailed("httpd", "node-b", 1, 2, null, null);
+  private static final ClusterEvent HANDOVER =
+      new ClusterEvent.HandoverBegun("web", null, "node-a", 1, new Cause.FirstStart());
 
   private final CheckedCluster cluster = new CheckedCluster(new NoInventedReason());
 
@@ -59,10 +65,45 @@ class NoInventedReasonTest {
 
   @Test
   void aFailCountNeedsAFailure() {
-    cluster.commits(new ClusterEvent.ResourceFailed("httpd", "node-b", 1, 2, null, null));
+    cluster.commits(FAILED);
 
     assertEquals(
         List.of("httpd has a fail-count on node-b, but never failed there"), cluster.broken());
+  }
+
+  @Test
+  void aFailureFromWhichTheServiceHasRecoveredMayNotBeCountedAgain() {
+    httpdFailsAndRecovers();
+    controllerProcessesHeartbeatAnHourLater();
+
+    cluster.commits(FAILED);
+
+    assertEquals(
+        List.of("httpd has a new failure on node-b, but has not failed there again"),
+        cluster.broken());
+  }
+
+  @Test
+  void aSecondFailureMayBeCounted() {
+    httpdFailsAndRecovers();
+    controllerProcessesHeartbeatAnHourLater();
+    httpdFailsAndRecovers();
+
+    cluster.commits(FAILED);
+
+    assertEquals(List.of(), cluster.broken());
+  }
+
+  @Test
+  void aFailureMayBeCountedLateIfTheNodeHasSentNoHeartbeatSince() {
+    cluster.truth.node("node-b").recordGenuineBeat("boot", 1, false, cluster.nowNanos);
+    httpdFailsAndRecovers();
+    cluster.pass(Duration.ofHours(1));
+    cluster.commits(HANDOVER);
+
+    cluster.commits(FAILED);
+
+    assertEquals(List.of(), cluster.broken());
   }
 
   @Test
@@ -82,5 +123,37 @@ class NoInventedReasonTest {
 
     assertEquals(
         List.of("node-b counts as shut down, but has not announced that"), cluster.broken());
+  }
+
+  @Test
+  void aShutdownThatTheHeartbeatAnnouncesIsAccepted() {
+    cluster.announcesShutdown("node-b");
+
+    cluster.commits(new ClusterEvent.NodeShutDown("node-b"));
+
+    assertEquals(List.of(), cluster.broken());
+  }
+
+  @Test
+  void aShutdownFromWhichTheNodeHasReturnedIsReported() {
+    cluster.announcesShutdown("node-b");
+    cluster.readings = Map.of("node-b", CheckedCluster.heardIn("second boot", "node-b"));
+
+    cluster.commits(new ClusterEvent.NodeShutDown("node-b"));
+
+    assertEquals(
+        List.of("node-b counts as shut down, but has not announced that"), cluster.broken());
+  }
+
+  private void httpdFailsAndRecovers() {
+    cluster.truth.node("node-b").recordServiceFailure("httpd");
+    cluster.pass(Duration.ofSeconds(5));
+    cluster.truth.node("node-b").recordServiceWorks("httpd", cluster.nowNanos);
+  }
+
+  private void controllerProcessesHeartbeatAnHourLater() {
+    cluster.pass(Duration.ofHours(1));
+    cluster.truth.node("node-b").recordGenuineBeat("boot", 1, false, cluster.nowNanos);
+    cluster.commits(HANDOVER);
   }
 }
