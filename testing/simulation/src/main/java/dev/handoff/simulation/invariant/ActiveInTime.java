@@ -261,7 +261,7 @@ public final class ActiveInTime {
         && !isBlocked(group, owner)
         && group.services().stream()
             .allMatch(service ->
-                truth.node(owner).runs(service.name())
+                truth.node(owner).runs(NodeGroundTruth.nameOnMachine(service))
                     || service.monitors().stream()
                         .anyMatch(monitor -> monitor.onFail() == OnFail.IGNORE));
   }
@@ -275,13 +275,16 @@ public final class ActiveInTime {
   }
 
   private void checkService(GroupSpec group, Service service, String owner) {
-    if (!truth.node(owner).runs(service.name()) && !mayStayStopped(service, owner)) {
+    if (!truth.node(owner).runs(NodeGroundTruth.nameOnMachine(service))
+        && !mayStayStopped(service, owner)) {
       violations.add(service.name() + " does not run on " + owner);
     }
     if (service.runs() == Service.Runs.ACTIVE) {
       nodeNames()
           .filter(node -> !node.equals(owner) && isAlive.test(node))
-          .filter(node -> truth.node(node).runs(service.name()) && !isBlocked(group, node))
+          .filter(node ->
+              truth.node(node).runs(NodeGroundTruth.nameOnMachine(service))
+                  && !isBlocked(group, node))
           .forEach(node -> violations.add(service.name() + " runs on " + node + " as well"));
     }
   }
@@ -310,6 +313,6 @@ public final class ActiveInTime {
         && (!hasFailedOnNode || spec.keepsTrying())
         && group.services().stream()
             .filter(service -> service.runs() == Service.Runs.EVERYWHERE)
-            .allMatch(service -> node.runs(service.name()));
+            .allMatch(service -> node.runs(NodeGroundTruth.nameOnMachine(service)));
   }
 }

@@ -79,7 +79,8 @@ final class LastingOutageIsReported implements Invariant {
       if (nodes.stream()
           .anyMatch(node ->
               services.stream()
-                  .allMatch(service -> truth.node(node.name()).runs(service.name())))) {
+                  .map(NodeGroundTruth::nameOnMachine)
+                  .allMatch(truth.node(node.name())::runs))) {
         lastServedNanos.put(group.name(), violations.nowNanos());
         continue;
       }

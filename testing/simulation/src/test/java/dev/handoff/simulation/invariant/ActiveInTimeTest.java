@@ -73,6 +73,14 @@ class ActiveInTimeTest {
   }
 
   @Test
+  void serviceIsFoundByTheNameOfItsUnit() {
+    cluster = servedByB(yaml -> yaml.replace("httpd: {", "server: {"));
+    cluster.truth.node("node-a").setRunning("httpd", true);
+
+    assertEquals(List.of("server runs on node-a as well"), problems());
+  }
+
+  @Test
   void aStoppedGroupIsAProblemWhileANodeMayRunIt() {
     stopsWithOnlyNodeA();
 

@@ -27,6 +27,16 @@ class LastingOutageIsReportedTest {
   }
 
   @Test
+  void serviceIsFoundByTheNameOfItsUnit() {
+    cluster =
+        new CheckedCluster(
+            new LastingOutageIsReported(), yaml -> yaml.replace("httpd: {", "server: {"));
+    cluster.truth.node("node-b").setRunning("httpd", true);
+
+    assertEquals(List.of(), afterTwoHours());
+  }
+
+  @Test
   void alertCountsUntilItIsResolved() {
     receive(false);
     assertEquals(List.of(), afterTwoHours());
