@@ -291,12 +291,13 @@ public final class ActiveInTime {
 
   /**
    * Returns whether the spec allows a service to stay stopped on the owner. That is the case if the
-   * service has failed there under {@code when-all-fail: stop}, or if any of its monitors has an
-   * {@code on-fail} action other than {@code restart}.
+   * service has failed there, and either the spec has {@code when-all-fail: stop} or one of the
+   * service's monitors has an {@code on-fail} action other than {@code restart}.
    */
   private boolean mayStayStopped(Service service, String owner) {
     return (!spec.keepsTrying() && truth.node(owner).hasFailCount(service, nowNanos))
-        || service.monitors().stream().anyMatch(monitor -> monitor.onFail() != OnFail.RESTART);
+        || (truth.node(owner).hasRealFailureCause(service)
+            && service.monitors().stream().anyMatch(monitor -> monitor.onFail() != OnFail.RESTART));
   }
 
   private boolean isEligible(GroupSpec group, String name) {

@@ -20,6 +20,7 @@ import org.junit.jupiter.api.Test;
 /** Node-b serves what it took over from node-a, on which something may be left. */
 class ActiveInTimeTest {
   private static final String BLOCKING = "unit: httpd, monitor: {interval: 5s, on-fail: block}";
+  private static final String STOPPING = "unit: httpd, monitor: {interval: 5s, on-fail: stop}";
   private static final String DATABASE =
       "groups:\n  db: {resources: {mysql: {type: systemd, unit: mysql}}}\n";
   private static final String ORDER = "{type: order, first: db, then: web}";
@@ -70,6 +71,23 @@ class ActiveInTimeTest {
     cluster.truth.node("node-b").setRunning("httpd", false);
 
     assertEquals(List.of("httpd does not run on node-b"), problems());
+  }
+
+  @Test
+  void onFailStopIsNoReasonForAServiceThatHasNeverFailed() {
+    cluster = servedByB(yaml -> yaml.replace("unit: httpd", STOPPING));
+    cluster.truth.node("node-b").setRunning("httpd", false);
+
+    assertEquals(List.of("httpd does not run on node-b"), problems());
+  }
+
+  @Test
+  void onFailStopIsAReasonForAServiceThatHasFailed() {
+    cluster = servedByB(yaml -> yaml.replace("unit: httpd", STOPPING));
+    cluster.truth.node("node-b").setRunning("httpd", false);
+    cluster.fails("node-b", 1, OnFail.STOP);
+
+    assertEquals(List.of(), problems());
   }
 
   @Test
