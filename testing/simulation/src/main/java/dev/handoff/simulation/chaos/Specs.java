@@ -16,6 +16,7 @@ import dev.handoff.events.spec.OutsideCheck;
 import dev.handoff.events.spec.PoolSpec;
 import dev.handoff.events.spec.Probe;
 import dev.handoff.events.spec.Resource;
+import dev.handoff.events.spec.ResourceOptions;
 import dev.handoff.events.spec.Rule;
 import dev.handoff.events.spec.Score;
 import dev.handoff.events.spec.SelfFencing;
@@ -287,6 +288,17 @@ final class Specs {
             random.pick(List.of(Score.ZERO, new Score(100), new Score(200), Score.INFINITY)),
             new Score(random.pick(THRESHOLDS)),
             random.chance(0.4) ? Duration.ofSeconds(random.between(30, 900)) : Duration.ZERO);
+    Map<String, ResourceOptions> options = Map.of();
+    // Only a service that follows another service can be optional.
+    if (services > 0 && random.fork(name + " optional").chance(0.4)) {
+      Service optional = service(name + "-optional");
+      resources.add(optional);
+      options =
+          Map.of(
+              optional.name(),
+              new ResourceOptions(
+                  meta, GroupSpec.TargetRole.STARTED, /* managed= */ true, /* critical= */ false));
+    }
     return new GroupSpec(
         name,
         resources,
@@ -294,7 +306,7 @@ final class Specs {
         GroupSpec.TargetRole.STARTED,
         true,
         random.chance(0.3),
-        Map.of(),
+        options,
         null);
   }
 

@@ -135,7 +135,8 @@ public final class ActiveInTime {
       return;
     }
     String holdSuffix = state.hold() == null ? "" : "; held: " + state.hold().describe();
-    if (owner == null || !state.isServedBy(owner)) {
+    if (owner == null
+        || !(state.isServedBy(owner) || runsWithoutOptionalService(group, state, owner))) {
       violations.add(
           "%s is %s on %s, though %s may run it%s"
               .formatted(group.name(), state.stage(), owner, eligibleNodes, holdSuffix));
@@ -150,6 +151,26 @@ public final class ActiveInTime {
         }
       }
     }
+  }
+
+  /**
+   * Returns whether the journal says that the group runs only in part, and an optional service has
+   * failed often enough on the owner to explain that.
+   */
+  private boolean runsWithoutOptionalService(
+      GroupSpec group, JournalState.GroupState state, String owner) {
+    return state.stage() == Stage.PARTLY_SERVED
+        && group.services().stream()
+            .anyMatch(service -> isOptionalAndAtThreshold(group, service, owner));
+  }
+
+  /**
+   * Returns whether an optional service has reached its {@code migration-threshold} on the owner.
+   * It then stays stopped, because moving the group for its sake would interrupt the clients.
+   */
+  private boolean isOptionalAndAtThreshold(GroupSpec group, Service service, String owner) {
+    return group.isOptional(service.name())
+        && truth.node(owner).isAtMigrationThreshold(group, service);
   }
 
   /** Returns whether a documented rule lets the group stay down although a node is eligible. */
@@ -276,7 +297,8 @@ public final class ActiveInTime {
 
   private void checkService(GroupSpec group, Service service, String owner) {
     if (!truth.node(owner).runs(NodeGroundTruth.nameOnMachine(service))
-        && !mayStayStopped(service, owner)) {
+        && !mayStayStopped(service, owner)
+        && !isOptionalAndAtThreshold(group, service, owner)) {
       violations.add(service.name() + " does not run on " + owner);
     }
     if (service.runs() == Service.Runs.ACTIVE) {

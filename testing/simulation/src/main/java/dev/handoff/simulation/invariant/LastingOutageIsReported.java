@@ -75,7 +75,7 @@ final class LastingOutageIsReported implements Invariant {
     }
     List<NodeSpec> nodes = intent.spec().nodes();
     for (GroupSpec group : intent.spec().groups()) {
-      List<Service> services = group.services();
+      List<Service> services = group.withResources(group.resourcesNeededByClients()).services();
       if (nodes.stream()
           .anyMatch(node ->
               services.stream()

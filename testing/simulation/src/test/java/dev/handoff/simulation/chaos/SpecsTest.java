@@ -1,6 +1,7 @@
 package dev.handoff.simulation.chaos;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.handoff.config.PlanChecks;
 import dev.handoff.config.SpecChecks;
@@ -11,6 +12,8 @@ import dev.handoff.events.spec.NodeSpec;
 import dev.handoff.simulation.fault.Provider;
 import dev.handoff.testing.Level;
 import java.util.List;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -25,6 +28,15 @@ class SpecsTest {
       ClusterSpec spec = ScenarioGenerator.draw(seed, provider).specs().getFirst();
       assertEquals(List.of(), SpecChecks.findProblems(spec), "seed " + seed + ": " + spec);
     }
+  }
+
+  @Test
+  void someGroupsHaveAnOptionalService() {
+    assertTrue(
+        LongStream.range(0, SEEDS)
+            .mapToObj(seed -> ScenarioGenerator.draw(seed).specs().getFirst())
+            .flatMap(spec -> spec.groups().stream())
+            .anyMatch(group -> group.isOptional(group.resources().getLast().name())));
   }
 
   @ParameterizedTest

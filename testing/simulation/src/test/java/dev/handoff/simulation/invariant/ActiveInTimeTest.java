@@ -99,6 +99,29 @@ class ActiveInTimeTest {
   }
 
   @Test
+  void optionalServiceMayStayStoppedAtItsThreshold() {
+    servesWithoutOptionalServiceAfterFailures(2);
+
+    assertEquals(List.of(), problems());
+  }
+
+  @Test
+  void optionalServiceMayNotStayStoppedBelowItsThreshold() {
+    servesWithoutOptionalServiceAfterFailures(1);
+
+    assertEquals(
+        List.of("web is PARTLY_SERVED on node-b, though [node-a, node-b] may run it"), problems());
+  }
+
+  @Test
+  void stoppedOptionalServiceDoesNotExcuseTheRestOfItsGroup() {
+    servesWithoutOptionalServiceAfterFailures(2);
+    cluster.truth.node("node-b").setRunning("httpd", false);
+
+    assertEquals(List.of("httpd does not run on node-b"), problems());
+  }
+
+  @Test
   void aStoppedGroupIsAProblemWhileANodeMayRunIt() {
     stopsWithOnlyNodeA();
 
@@ -196,6 +219,22 @@ class ActiveInTimeTest {
     cluster.truth.node("node-b").setRunning("httpd", true);
     cluster.settles("node-b");
     return cluster;
+  }
+
+  private void servesWithoutOptionalServiceAfterFailures(int count) {
+    cluster = servedByB(CheckedCluster::withOptionalService);
+    cluster.exporterFails("node-b", count);
+    cluster.commits(
+        new ClusterEvent.GroupPartiallyActive(
+            "web",
+            "node-b",
+            2,
+            List.of("httpd", "eip"),
+            List.of("exporter"),
+            List.of(),
+            new Cause.NoEligibleNode(),
+            List.of(),
+            false));
   }
 
   private void withDatabase(String constraint) {

@@ -106,6 +106,12 @@ final class CheckedCluster {
     return cluster;
   }
 
+  /** Returns the text of the spec with the optional service exporter at the end of the group. */
+  static String withOptionalService(String yaml) {
+    return yaml.replace(
+        "alerts:", "      exporter: {type: systemd, unit: exporter, critical: false}\nalerts:");
+  }
+
   /** The journal says that a node serves the group web. */
   void settles(String node) {
     Duration none = Duration.ZERO;
@@ -206,10 +212,20 @@ final class CheckedCluster {
 
   /** A node's beat counts failures of httpd, whether or not they have happened. */
   void reports(String node, int count, @Nullable OnFail onFail) {
+    reports(node, "httpd", count, onFail);
+  }
+
+  /** The optional service really fails on a node, whose beat then counts so many failures. */
+  void exporterFails(String node, int count) {
+    truth.node(node).recordServiceFailure("exporter");
+    reports(node, "exporter", count, null);
+  }
+
+  private void reports(String node, String service, int count, @Nullable OnFail onFail) {
     OnFailAction action = onFail == null ? null : new OnFailAction(onFail, count);
     var report =
         new ResourceReport(
-            "httpd",
+            service,
             ResourceReport.State.FAILED,
             count,
             null,

@@ -37,6 +37,15 @@ class LastingOutageIsReportedTest {
   }
 
   @Test
+  void groupThatRunsWithoutItsOptionalServiceNeedsNoAlert() {
+    cluster =
+        new CheckedCluster(new LastingOutageIsReported(), CheckedCluster::withOptionalService);
+    cluster.truth.node("node-b").setRunning("httpd", true);
+
+    assertEquals(List.of(), afterTwoHours());
+  }
+
+  @Test
   void alertCountsUntilItIsResolved() {
     receive(false);
     assertEquals(List.of(), afterTwoHours());
