@@ -148,6 +148,42 @@ class FaultTableTest {
 
       `PastTableTest` plays three cells at the default level, and one in seven on each cloud at the full level. The nightly workflow plays all.
 
+      ## Recurring faults
+
+      A fifth table judges the total cost of short faults that keep returning. Each move then has a real cause, so the checkers of the invariants accept it, even if the moves together cost more than the faults.
+      In each of its 34 rows, a fault recurs at random times for an hour, and no operator acts. The table takes about one CPU minute for each cloud.
+
+      ```sh
+      ./handoff chaos table recurring                           # all rows; add --cloud oci for Oracle Cloud
+      ./handoff chaos table recurring/churn/server-both-pause   # one, with its timeline
+      ```
+
+      A row is named `recurring/KIND/STORY`. `RecurringStory` lists the spec, the fault and the times of each. A *server* is an exclusive service that needs 15 s to start, and a *proxy* runs on all nodes.
+
+      | kind | what its rows show |
+      | --- | --- |
+      | `churn` | Short faults must not make Handoff move or restart a server again and again. |
+      | `silent` | Short outages that add up must page. |
+      | `pages` | Faults that cost clients little should cause few pages. The table prints their number, but does not judge it. |
+      | `guard` | Real deaths, reboots and long pauses, in which waiting for the owner has a price. |
+      | `quick-start` | Both nodes keep pausing for 3 s, or keep losing their network for 10 s. The server starts in one second. |
+      | `colocation`, `order` | The same faults, with a quick server that is tied to a slow server in a second group. |
+      | `pool` | The same faults, with a server on two members of a pool. These rows are played only on AWS. |
+      | `follows` | The same faults, with an address that follows the primary of a database. |
+
+      For each row, the command prints the seconds that clients lost, the seconds that they would have lost without Handoff, the seconds lost while no page was open, the moves of the first address, and the pages. A page is a critical alert, and it is open until its all-clear arrives.
+
+      The loss without Handoff is calculated from the same faults. It assumes that the addresses stay on the first owner, and that systemd restarts a service that has died. A fault that strikes only the beacon, a monitor or the store then costs nothing. With `follows`, clients are also down while the first owner is not the primary.
+
+      The checkers of the invariants watch each row, and so do these:
+
+      | check | what it demands |
+      | --- | --- |
+      | `begins-healthy` | Before the first fault, the first owner serves, and nobody has been paged. |
+      | `harmless-or-paged` | While no page is open, clients lose at most five minutes more than they would lose in all without Handoff. |
+
+      `RecurringTableTest` plays three rows at the default level, and one in four on each cloud at the full level. The nightly workflow plays all. Each row has one fixed seed.
+
       ## Faults that need other settings or a real machine
 
       This table is written by hand. Each row names the test that covers it.

@@ -178,11 +178,16 @@ public final class StoryCluster {
 
   /** Begins a fault of the cloud that ends by itself. */
   void disturbCloud(FaultKind kind, Duration lasting) {
-    Fault fault = fault(kind, lasting);
+    disturbCloud(fault(kind, lasting));
+  }
+
+  /** Begins a fault of the cloud that ends after its own duration. */
+  void disturbCloud(Fault fault) {
+    FaultKind kind = fault.kind();
     history.emit(new Fact.FaultBegan(NAME, fault, kind.phrase()));
     cloud.faults().begin(fault);
     queue.after(
-        lasting,
+        fault.lastingNanos(),
         () -> {
           cloud.faults().end(fault);
           history.emit(new Fact.FaultEnded(NAME, fault, kind.phrase()));

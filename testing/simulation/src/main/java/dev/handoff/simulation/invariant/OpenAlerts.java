@@ -14,16 +14,16 @@ import java.util.function.Predicate;
  * <p>Each alert is classified once, on arrival, because the checkers ask for the open alerts at
  * every unanswered request.
  */
-final class OpenAlerts {
+public final class OpenAlerts {
 
   private final Predicate<Alert> isOfThisKind;
   private final Map<String, List<Alert>> openAlertsByIncident = new HashMap<>();
 
-  OpenAlerts(Predicate<Alert> isOfThisKind) {
+  public OpenAlerts(Predicate<Alert> isOfThisKind) {
     this.isOfThisKind = isOfThisKind;
   }
 
-  void receive(Alert alert) {
+  public void receive(Alert alert) {
     String incident = alert.attributes().getOrDefault("incident", alert.id());
     if ("true".equals(alert.attributes().get("resolves"))) {
       openAlertsByIncident.remove(incident);
@@ -33,13 +33,13 @@ final class OpenAlerts {
   }
 
   /** Returns whether an open alert names this group, or concerns the whole cluster. */
-  boolean hasAnyAbout(String group) {
+  public boolean hasAnyAbout(String group) {
     return openAlertsByIncident.values().stream()
         .flatMap(List::stream)
         .anyMatch(alert -> alert.attributes().getOrDefault("group", group).equals(group));
   }
 
-  static boolean isCritical(Alert alert) {
+  public static boolean isCritical(Alert alert) {
     return "critical".equals(alert.attributes().get("severity"));
   }
 }

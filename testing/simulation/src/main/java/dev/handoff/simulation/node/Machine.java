@@ -345,6 +345,14 @@ public final class Machine {
     savedPlan = null;
   }
 
+  /**
+   * Makes each start of a service take this long. That is a property of the program and not a
+   * fault, so the checkers excuse nothing for it.
+   */
+  public void setStartTime(Service service, Duration time) {
+    host().service(service).startTime = time;
+  }
+
   void freeze(boolean clockToo) {
     if (on && !frozen) {
       frozen = true;

@@ -1,6 +1,7 @@
 package dev.handoff.simulation.node;
 
 import dev.handoff.events.spec.Service;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -29,6 +30,9 @@ final class SimulatedService {
 
   /** Counts instances, so that an event scheduled for one does not affect the next. */
   long generation;
+
+  /** How long each start takes without a fault; null: a random time. */
+  @Nullable Duration startTime;
 
   // Active faults. They are counters, because faults may overlap.
   int startFails;

@@ -1,8 +1,10 @@
 package dev.handoff.tools.chaos;
 
 import dev.handoff.simulation.chaos.EventTable;
+import dev.handoff.simulation.chaos.HourlyTotals;
 import dev.handoff.simulation.chaos.PastStory;
 import dev.handoff.simulation.chaos.Played;
+import dev.handoff.simulation.chaos.RecurringStory;
 import dev.handoff.simulation.chaos.TableRow;
 import dev.handoff.simulation.fault.Provider;
 import dev.handoff.simulation.invariant.Violation;
@@ -22,11 +24,12 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Plays the table of two events, that of switchovers, and that of pasts and faults. */
+/** Plays the tables of two events, of switchovers, of pasts and faults, and of recurring faults. */
 @Command(
     name = "table",
     description = {
-      "Simulate pairs of everyday events, switchovers that fail, and faults after a past failure.",
+      "Simulate pairs of everyday events, switchovers that fail, faults after a past failure,"
+          + " and short faults that keep returning.",
       "A story gives the same result on every machine. If only one is chosen, its timeline is"
           + " printed. The exit code is 1 if a story goes wrong."
     },
@@ -35,6 +38,7 @@ import picocli.CommandLine.Parameters;
       "handoff chaos table 'follows/*/at-once' --cloud oci",
       "handoff chaos table switchover/nginx/move",
       "handoff chaos table past",
+      "handoff chaos table recurring",
       "handoff chaos table haproxy/owner-loses-power/then/owner-reboots"
     })
 final class TableCommand extends BaseCommand {
@@ -43,8 +47,8 @@ final class TableCommand extends BaseCommand {
       arity = "0..1",
       paramLabel = "STORIES",
       description =
-          "SPEC/EVENT/GAP/EVENT, switchover/SPEC/TRIGGER/FAULT/PAST or past/SPEC/PAST/FAULT, or"
-              + " its beginning. * stands for any text. Default: all.")
+          "SPEC/EVENT/GAP/EVENT, switchover/SPEC/TRIGGER/FAULT/PAST, past/SPEC/PAST/FAULT or"
+              + " recurring/KIND/STORY, or its beginning. * stands for any text. Default: all.")
   private String pattern = "*";
 
   @Option(
@@ -65,6 +69,7 @@ final class TableCommand extends BaseCommand {
     stories.addAll(TableRow.matching(Switchover.all(cloud), pattern));
     stories.addAll(TableRow.matching(SickOwner.all(), pattern));
     stories.addAll(TableRow.matching(PastStory.all(), pattern));
+    stories.addAll(TableRow.matching(RecurringStory.all(cloud), pattern));
     if (stories.isEmpty()) {
       throw usageError(
           "no story is named '" + pattern + "'; internals/faults.md explains their names");
@@ -80,7 +85,9 @@ final class TableCommand extends BaseCommand {
           bySpec.computeIfAbsent(played.story().section(), _ -> new ArrayList<>()).add(played);
           progress.report(() -> "at " + played.story().name());
         });
-    printLostSeconds(bySpec.values().stream().flatMap(List::stream).toList());
+    List<Played> results = bySpec.values().stream().flatMap(List::stream).toList();
+    printLostSeconds(results);
+    printHourlyTotals(results);
     out()
         .println(
             "spec                   stories  wrong  longest wait beside a node that may serve");
@@ -122,6 +129,34 @@ final class TableCommand extends BaseCommand {
       cellsByLine.forEach((line, cells) -> out().printf("%-32s%s%n", line, cells));
       out()
           .printf(Locale.ROOT, "sum: %,d s, without manual-move/probe-weight%n%n", sum.toSeconds());
+    }
+  }
+
+  /** Prints a line for each story of the table of recurring faults. */
+  private void printHourlyTotals(List<Played> all) {
+    List<String> lines = new ArrayList<>();
+    for (Played played : all) {
+      HourlyTotals totals = played.totals();
+      if (totals != null) {
+        lines.add(
+            String.format(
+                Locale.ROOT,
+                "%-52s %,6d  %,15d  %,12d  %5d  %5d",
+                played.story().name(),
+                totals.lost().toSeconds(),
+                totals.lostWithoutHandoff().toSeconds(),
+                totals.lostWithoutPage().toSeconds(),
+                totals.moves(),
+                totals.pages()));
+      }
+    }
+    if (!lines.isEmpty()) {
+      out()
+          .printf(
+              "%-52s   lost  without Handoff  no open page  moves  pages%n",
+              "seconds that clients lost in an hour");
+      lines.forEach(out()::println);
+      out().println();
     }
   }
 
