@@ -160,6 +160,20 @@ public final class VirtualMachine {
     }
   }
 
+  /**
+   * Stops all services for some time, including the beacon, as a snapshot of a virtual machine
+   * does. The kernel keeps running, so it accepts connections that nothing answers.
+   */
+  public void pauseServices(Duration time) throws IOException, InterruptedException {
+    Path freezer = systemSlice().resolve("cgroup.freeze");
+    Files.writeString(freezer, "1");
+    try {
+      Thread.sleep(time);
+    } finally {
+      Files.writeString(freezer, "0");
+    }
+  }
+
   /** Runs a script as root. It stops at the first command that fails. */
   public Program.Result run(String script) throws IOException, InterruptedException {
     return system().run("sh", "-ec", script);

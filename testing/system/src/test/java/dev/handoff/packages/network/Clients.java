@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.nio.channels.SocketChannel;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -18,6 +19,7 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.stream.Gatherers;
 
 /**
  * Requests a page every 10 ms on a new connection, regardless of earlier requests. The page is the
@@ -62,6 +64,18 @@ final class Clients implements AutoCloseable {
   /** Returns why requests have failed so far, one entry each. */
   List<String> failures() {
     return List.copyOf(failures);
+  }
+
+  /**
+   * Returns the total length of the outages that have ended. An outage is a time of more than a
+   * second between two requests that were answered.
+   */
+  Duration sumOutages() {
+    return answers.keySet().stream()
+        .gather(Gatherers.windowSliding(2))
+        .map(pair -> Duration.ofNanos(pair.getLast() - pair.getFirst()))
+        .filter(gap -> gap.toMillis() > TIMEOUT_MILLIS)
+        .reduce(Duration.ZERO, Duration::plus);
   }
 
   /** Returns the nodes that have answered, in order, without consecutive duplicates. */
