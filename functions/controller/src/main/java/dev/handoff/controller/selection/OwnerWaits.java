@@ -46,10 +46,16 @@ public record OwnerWaits(
     Instant now) {
 
   /**
-   * The age of a fault at which the wait ends. Of the promised 45 s, it leaves 15 s for the start
-   * and 15 s for a slow address move and the rest of the failover.
+   * How long an owner may be unreachable before the wait ends. Of the 45 s that are promised after
+   * its death, this leaves 15 s for the start, and 15 s for a slow address move and the rest.
    */
-  private static final Duration MAX_FAULT_AGE = Duration.ofSeconds(15);
+  private static final Duration MAX_TIME_UNREACHABLE = Duration.ofSeconds(15);
+
+  /**
+   * How long a probe may fail before the wait ends. It is longer, because a recovery shows only
+   * after the probe's next run and its {@code dampen}, which together take 15 s by default.
+   */
+  private static final Duration MAX_PROBE_FAILURE = Duration.ofSeconds(20);
 
   /** Returns the record in which each group's {@link OwnerWait} has begun, continued or ended. */
   public ClusterRecord updateWaits() {
@@ -85,12 +91,15 @@ public record OwnerWaits(
     if (faultSince == null) {
       return Optional.empty();
     }
+    Duration maxAge =
+        choiceFor(group).cause() instanceof Cause.NodeUnreachable
+            ? MAX_TIME_UNREACHABLE
+            : MAX_PROBE_FAILURE;
     OwnerWait stored = assignmentOf(group).ownerWait();
-    if (stored != null && !stored.until().isAfter(now.plus(MAX_FAULT_AGE))) {
+    if (stored != null && !stored.until().isAfter(now.plus(maxAge))) {
       return Optional.of(stored);
     }
-    Instant until =
-        Collections.min(List.of(now.plus(costOfStart(group)), faultSince.plus(MAX_FAULT_AGE)));
+    Instant until = Collections.min(List.of(now.plus(costOfStart(group)), faultSince.plus(maxAge)));
     return until.isAfter(now) ? Optional.of(new OwnerWait(faultSince, until)) : Optional.empty();
   }
 

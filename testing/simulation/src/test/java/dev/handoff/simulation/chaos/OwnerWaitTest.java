@@ -103,14 +103,15 @@ class OwnerWaitTest extends ScriptedCluster {
   /** The group counts as served meanwhile, so no pending page makes the nodes send reminders. */
   @Test
   void theWaitForAProbeEndsBeforeTheNextScheduledRun() {
-    reachMoveLimitOnB(SERVER + LINK + PROBE);
+    startWithSlowServer(SERVER + LINK + PROBE, 20);
+    failOverToB();
 
     for (String owner : List.of("b", "a", "b")) {
       Runnable end = begin(owner, FaultKind.GATEWAY_LOST);
-      pass(Duration.ofSeconds(20));
+      pass(Duration.ofSeconds(26));
       assertNotEquals(owner, ownerOf("web"));
       end.run();
-      pass(Duration.ofSeconds(80));
+      pass(Duration.ofMinutes(10));
     }
   }
 
@@ -250,10 +251,15 @@ class OwnerWaitTest extends ScriptedCluster {
 
   @Test
   void noTiedGroupWaitsIfOneOfThemMustMove() {
-    reachMoveLimitOnB(SERVER + GATEWAY + "  - {type: order, first: gateway, then: web}\n" + LINK);
+    reachMoveLimitOnB(
+        SERVER
+            + GATEWAY
+            + "  - {type: colocation, group: gateway, with: web, score: INFINITY}\n"
+            + LINK);
     operate(new OperatorCommand.Cleanup("gateway", null));
 
-    faultFor(5, "b", FaultKind.NODE_FREEZE);
+    begin("b", FaultKind.NODE_CRASH);
+    pass(Duration.ofSeconds(3));
 
     assertEquals(List.of("a", "a"), List.of(ownerOf("web"), ownerOf("gateway")));
   }
