@@ -10,8 +10,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * The part of the cluster record that tracks alerts and journal entries. Some decisions read it
  * too: placement and handovers read the active warnings that have the trait {@link
- * dev.handoff.events.WarningDefinition.Trait#AFFECTS_DECISIONS}, and the nodes keep triggering
- * evaluations while an alert is pending.
+ * dev.handoff.events.WarningDefinition.Trait#AFFECTS_DECISIONS} and the open page of {@code
+ * group-down}, and the nodes keep triggering evaluations while an alert is pending.
  *
  * @param nextEntry the number of the next journal entry
  * @param outbox the entries that may not have reached the journal and the notifier yet. They are

@@ -8,6 +8,7 @@ import dev.handoff.controller.record.ActiveWarning;
 import dev.handoff.controller.record.Assignment;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.controller.record.OwnerWait;
+import dev.handoff.controller.record.Page;
 import dev.handoff.controller.record.Phase;
 import dev.handoff.events.Beat;
 import dev.handoff.events.Cause;
@@ -56,6 +57,9 @@ public record OwnerWaits(
    * after the probe's next run and its {@code dampen}, which together take 15 s by default.
    */
   private static final Duration MAX_PROBE_FAILURE = Duration.ofSeconds(20);
+
+  /** How long a backup must have been ready to show that it does not share the owner's faults. */
+  private static final Duration STABLE_BACKUP_TIME = Duration.ofMinutes(10);
 
   /** Returns the record in which each group's {@link OwnerWait} has begun, continued or ended. */
   public ClusterRecord updateWaits() {
@@ -148,16 +152,30 @@ public record OwnerWaits(
   private boolean mayWait(GroupSpec group) {
     Assignment assignment = assignmentOf(group);
     String owner = assignment.owner();
+    String target = choiceFor(group).node();
     Cause cause = choiceFor(group).cause();
     Limits limits = record.spec().limits();
     return owner != null
         && assignment.countMovesSince(now.minus(limits.window())) >= limits.maxMoves()
         && (cause instanceof Cause.NodeUnreachable || cause instanceof Cause.BetterNode)
-        && choiceFor(group).node() != null
+        && target != null
+        && !hasPagedBesideStableBackup(group, target)
+        && record.spec().followedBy(group.name()).isEmpty()
         && !assignment.isOnProbation()
         && !Eligibility.isExcludedBySpecOrOperator(record, group, owner)
         && !hasAnnouncedItsEnd(group, owner)
         && !isBeingFenced(owner);
+  }
+
+  /**
+   * Returns whether the group's outages have paged, while the backup has had no fault for a while.
+   * One move then probably ends the outages, whereas waiting would let them go on.
+   */
+  private boolean hasPagedBesideStableBackup(GroupSpec group, String backup) {
+    Instant readySince = record.node(backup).readiness(group.name()).readySince();
+    return Page.find(record, WarningKind.GROUP_DOWN, group.name()).isPresent()
+        && readySince != null
+        && !now.isBefore(readySince.plus(STABLE_BACKUP_TIME));
   }
 
   /**

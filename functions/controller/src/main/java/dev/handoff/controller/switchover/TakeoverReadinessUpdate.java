@@ -37,9 +37,6 @@ public final class TakeoverReadinessUpdate {
    */
   public static ClusterRecord updateReadySince(
       ClusterRecord storedRecord, ClusterRecord record, ClusterLiveness liveness, Instant now) {
-    if (record.spec().limits().failbackDelay().isZero()) {
-      return record;
-    }
     Map<String, NodeRecord> nodes = new TreeMap<>(record.nodes());
     nodes.replaceAll((name, node) -> {
       LivenessVerdict verdict = liveness.verdictOf(name);

@@ -91,6 +91,32 @@ class OwnerWaitTest extends ScriptedCluster {
     assertEquals("a", ownerOf("web"));
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"{max-moves: 1}", "{max-moves: 1, failback-delay: 0s}"})
+  void anOwnerWhoseShortFaultsHavePagedLosesTheGroupToAStableBackup(String limits) {
+    reachMoveLimitOnB(SERVER.replace("{max-moves: 1}", limits) + LINK);
+
+    for (int i = 0; i < 20; i++) {
+      pause("b", 9, 25);
+    }
+
+    assertEquals("a", ownerOf("web"));
+  }
+
+  @Test
+  void afterThePageTheGroupStillWaitsIfTheBackupHasTheSameFaults() {
+    reachMoveLimitOnB(SERVER + LINK);
+    int handovers = countHandovers();
+
+    for (int i = 0; i < 20; i++) {
+      pause("a", 5, 10);
+      pause("b", 9, 20);
+    }
+
+    assertFalse(criticalWarnings().isEmpty());
+    assertEquals(handovers, countHandovers());
+  }
+
   @Test
   void aProbeThatFailsBrieflyMovesNothing() {
     reachMoveLimitOnB(SERVER + LINK + PROBE);
@@ -177,10 +203,7 @@ class OwnerWaitTest extends ScriptedCluster {
     slowDownStarts(40);
 
     for (int i = 0; i < 12; i++) {
-      Runnable end = begin(ownerOf("web"), FaultKind.NODE_FREEZE);
-      pass(Duration.ofSeconds(4));
-      end.run();
-      pass(Duration.ofSeconds(16));
+      pause(ownerOf("web"), 4, 16);
     }
 
     assertTrue(isServed());
@@ -352,6 +375,13 @@ class OwnerWaitTest extends ScriptedCluster {
     faultFor(40, "a", FaultKind.NODE_LEAVE);
     assertEquals("b", ownerOf("web"));
     assertTrue(isServed());
+  }
+
+  private void pause(String node, int seconds, int secondsAfterwards) {
+    Runnable end = begin(node, FaultKind.NODE_FREEZE);
+    pass(Duration.ofSeconds(seconds));
+    end.run();
+    pass(Duration.ofSeconds(secondsAfterwards));
   }
 
   private void faultFor(int seconds, String node, FaultKind kind) {
