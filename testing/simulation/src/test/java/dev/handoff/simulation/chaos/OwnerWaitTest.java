@@ -142,6 +142,17 @@ class OwnerWaitTest extends ScriptedCluster {
   }
 
   @Test
+  void failedReadsDoNotProlongTheWaitForAProbe() {
+    reachMoveLimitOnB(SERVER + LINK + PROBE);
+    begin("b", FaultKind.GATEWAY_LOST);
+
+    disturbCloud(FaultKind.STORE_THROTTLES, 0.25);
+    pass(Duration.ofSeconds(35));
+
+    assertEquals("a", ownerOf("web"));
+  }
+
+  @Test
   void aProbeThatHasFailedEverywhereForLongCausesNoWait() {
     reachMoveLimitOnB(SERVER + LINK + PROBE);
     Runnable endOnA = fault("a", FaultKind.GATEWAY_LOST);
@@ -231,16 +242,14 @@ class OwnerWaitTest extends ScriptedCluster {
   void anOwnerThatDiesDuringItsShutdownIsNotWaitedFor() {
     reachMoveLimitOnB(SERVER + LINK);
     // Keep the controller from seeing the shutdown before the node is lost.
-    Fault outage = new Fault(FaultKind.STORE_DOWN, queue.nowNanos(), 0, 0, 0, 1, 0);
-    history.emit(new Fact.FaultBegan("c", outage, outage.kind().phrase()));
-    cloud.faults().begin(outage);
+    Runnable endOutage = disturbCloud(FaultKind.STORE_DOWN, 1);
     begin("b", FaultKind.STOP_HANGS);
     begin("b", FaultKind.NODE_LEAVE);
     pass(Duration.ofSeconds(1));
     begin("b", FaultKind.NODE_CRASH);
     pass(Duration.ofSeconds(3));
 
-    cloud.faults().end(outage);
+    endOutage.run();
 
     assertFalse(waitsWithinHalfAMinute());
     assertInstanceOf(

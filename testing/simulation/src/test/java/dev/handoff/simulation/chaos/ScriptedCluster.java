@@ -150,6 +150,14 @@ abstract class ScriptedCluster {
     return () -> injector(node).end(fault);
   }
 
+  /** Begins a fault of the cloud with a strength from 0 to 1, and returns what ends it. */
+  Runnable disturbCloud(FaultKind kind, double strength) {
+    Fault fault = new Fault(kind, queue.nowNanos(), 0, 0, 0, strength, 0);
+    history.emit(new Fact.FaultBegan("c", fault, kind.phrase()));
+    cloud.faults().begin(fault);
+    return () -> cloud.faults().end(fault);
+  }
+
   /** Returns the nodes that run a service two minutes from now. */
   List<String> running(String service) {
     pass(Duration.ofMinutes(2));
