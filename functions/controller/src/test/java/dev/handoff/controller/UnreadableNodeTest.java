@@ -7,6 +7,7 @@ import dev.handoff.controller.evaluation.Trigger;
 import dev.handoff.controller.record.Phase;
 import dev.handoff.events.spec.Rule;
 import dev.handoff.events.spec.Score;
+import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -106,6 +107,19 @@ class UnreadableNodeTest {
     assertEquals(1, cluster.pages().size());
     String subject = cluster.pages().getFirst().subject();
     assertTrue(subject.contains("no node serves it"), subject);
+  }
+
+  @Test
+  void singleFailedReadsDoNotAddUpToAPage() {
+    loseTheBackup();
+
+    for (int i = 0; i < 5; i++) {
+      unreadable("node-a");
+      cluster.channel.throttled("node-a", false);
+      cluster.after(Duration.ofSeconds(30));
+    }
+
+    assertEquals(List.of(), cluster.pages());
   }
 
   private void loseTheBackup() {

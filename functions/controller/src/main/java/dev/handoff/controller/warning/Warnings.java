@@ -195,9 +195,15 @@ public final class Warnings {
     }
     Optional<Duration> total =
         totals.totalIfAlertIsDue(active, warningDelay.delayBeforeFirstAlert(active, warning));
-    return total.isPresent()
+    // A failed read is no evidence that the condition has returned, so it completes no total. Reads
+    // that keep failing raise the warning by their own duration.
+    return total.isPresent() && !isOwnerUnreadable(warning)
         ? new Change.RaiseAsRecurring(warning, total.get())
         : new Change.Keep();
+  }
+
+  private boolean isOwnerUnreadable(Warning warning) {
+    return warning.group() != null && liveness.isUnreadable(record.group(warning.group()).owner());
   }
 
   private static boolean isOutage(Warning warning) {
