@@ -46,8 +46,8 @@ import org.jspecify.annotations.Nullable;
  *   <li>{@link LastResort}: failures exclude a node only while the group can run elsewhere.
  * </ol>
  *
- * <p>Add any new rule to one of these layers. docs/explanation/moves.md has the same rules for
- * users. {@link OwnerWaits} does not change the choice of a node, but may delay the move.
+ * <p>Add any new rule to one of these layers. docs/explanation/moves.md explains them to users.
+ * {@link OwnerWaits} does not change the choice of a node, but may delay the move.
  */
 public final class TargetSelection {
 
@@ -62,8 +62,7 @@ public final class TargetSelection {
         new SwitchoverTargets(inputRecord, liveness, now).postponeUnsafeMoves(preferred);
     ClusterRecord record = allowed.effectiveRecord();
     // Remove the temporary bans that SelfFencedOwners and SwitchoverTargets have added. Otherwise,
-    // one of
-    // those bans could be reported as an operator's ban that caused a move.
+    // one of those bans could be reported as an operator's ban that caused a move.
     ClusterRecord withoutInternalBans =
         RuntimeConstraints.remove(
             record,
