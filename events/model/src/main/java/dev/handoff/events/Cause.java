@@ -127,6 +127,9 @@ public sealed interface Cause {
   /** A node has become eligible to run the group, after a period in which no node was eligible. */
   record NodeEligible(String node) implements Cause {}
 
+  /** The owner serves, and may try its optional services again. */
+  record OptionalRetry() implements Cause {}
+
   /** No node is eligible to run the group. */
   record NoEligibleNode() implements Cause {}
 
@@ -233,6 +236,7 @@ public sealed interface Cause {
           NodeDraining _,
           Operator _,
           NodeEligible _,
+          OptionalRetry _,
           TargetRoleStopped _,
           StopAll _ ->
           false;
@@ -263,6 +267,7 @@ public sealed interface Cause {
       case BetterNode c -> c.fact == null ? c.node + " is better placed" : c.fact;
       case NewPrimary c -> c.node + " is the primary";
       case NodeEligible c -> c.node + " can run it again";
+      case OptionalRetry c -> "its optional services may start";
       case NoEligibleNode c -> "no eligible node";
       case TargetRoleStopped c -> "target-role is stopped";
       case StopAll c -> "stop-all-resources is on";

@@ -260,7 +260,7 @@ public sealed interface ClusterEvent {
    * @param stopped the resources that do not run anywhere
    * @param blocked the services with {@code runs: everywhere} for which no node is eligible, but
    *     which are left running
-   * @param repeated whether an optional service has only failed another try, which needs no alert
+   * @param onlyOptional whether only optional services are missing, although the spec starts them
    */
   record GroupPartiallyActive(
       String group,
@@ -271,7 +271,7 @@ public sealed interface ClusterEvent {
       List<String> blocked,
       Cause cause,
       List<String> reasons,
-      @OmittedIfFalse boolean repeated)
+      @OmittedIfFalse boolean onlyOptional)
       implements ClusterEvent {
     public GroupPartiallyActive {
       running = List.copyOf(running);

@@ -59,6 +59,10 @@ final class GroupAlerts {
       // Send no alert here, because FallbackAlerts already reports the end of the fallback.
       return null;
     }
+    if (changed.cause() instanceof Cause.OptionalRetry) {
+      // The group has served all along, and the end of optional-service-down reports the start.
+      return null;
+    }
     boolean failover = changed.cause().isFailure();
     String moveText = describeMove(changed);
     String why = " (" + changed.cause().describe() + ")";
@@ -196,11 +200,11 @@ final class GroupAlerts {
   }
 
   /**
-   * Returns the alert for a group that runs only in part, or null if an optional service has only
-   * failed another try. The warning {@code optional-service-down} reminds the operator of that.
+   * Returns the alert for a group that runs only in part, or null if it lacks only optional
+   * services. The warning {@code optional-service-down} reports those.
    */
   static @Nullable AlertContent forGroupPartiallyActive(ClusterEvent.GroupPartiallyActive event) {
-    if (event.repeated()) {
+    if (event.onlyOptional()) {
       return null;
     }
     String group = event.group();

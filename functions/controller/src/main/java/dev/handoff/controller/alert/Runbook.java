@@ -7,7 +7,7 @@ final class Runbook {
   static final String STEPS =
       """
       # group-down
-      1. Acknowledge the page, but do not resolve it manually. Handoff resolves it one to three minutes after a confirmed recovery, and does not send it again if the outage returns before then.
+      1. Acknowledge the page, but do not resolve it manually. Handoff usually resolves it one to three minutes after a confirmed recovery, and does not send it again if the outage returns before then.
       2. If the email says 'its outside-check fails', suspect the owner's firewall or security group. Leave that node with 'handoff move GROUP', and test the address as a client would. If the old owner cannot reach the new one either, the command exits with 1, and the page stays open until you have repaired the old owner.
       3. If the email says 'has failed the outside-check itself', test the address as a client would. If it does not answer, run 'handoff move GROUP'. If it answers, repair the former owner's firewall or shut that node down, and then run 'handoff cleanup GROUP'.
       4. Run 'handoff explain GROUP' to see what is blocking the group.
@@ -114,6 +114,11 @@ final class Runbook {
       2. If the service has failed, read its log on a node with 'journalctl -u UNIT', and fix the cause.
       3. After you have fixed the service, clear its failures so that Handoff starts it again:
           handoff cleanup GROUP
+      # optional-service-down
+      1. Run 'handoff status' to see why the service is down.
+      2. On NODE, read the service's log with 'journalctl -u UNIT', and fix the cause. If you do not need the service, set 'target-role: stopped' on it in the spec instead.
+      3. After the fix, clear its failures so that Handoff starts it now:
+          handoff cleanup GROUP NODE
       # multiple-active
       1. If the service can safely run on all nodes, set 'runs: everywhere' on it. If it is a database with replicas, replace the service with 'follows'. Then apply the spec.
       2. To keep only the copy on the node that already has the address, you can stop the other copies manually. You cannot keep the copy on a different node in this way, because Handoff cannot distinguish a manual stop from a restart.
@@ -241,10 +246,6 @@ final class Runbook {
       2. If the spec is the reason, start the service yourself on NODE with 'sudo systemctl start UNIT'.
       3. If maintenance mode is the reason, turn it off so that Handoff restarts the service:
           handoff maintenance off
-      # optional-service-down
-      1. On NODE, read the service's log with 'journalctl -u UNIT', and fix the cause. If you do not need the service, set 'target-role: stopped' on it in the spec instead.
-      2. After the fix, clear its failures so that Handoff starts it now:
-          handoff cleanup GROUP NODE
       # never-passed
       1. The email says who applied the change, and when. Run 'handoff history' to see what changed.
       2. If the spec is right, repair the service. Otherwise correct the spec:

@@ -343,9 +343,10 @@ public final class Handovers {
     boolean isOrderStored =
         order != null && order.role() == Role.ACTIVE && order.epoch() == assignment.epoch();
     boolean isOverdue = isOrderStored && !context.now().isBefore(phase.deadline());
-    // Wait for optional services only if the handover may be meant to start them again, and then
-    // only until the deadline. They cannot make a start fail.
-    boolean waitsForOptional = startsStoppedResources(phase.handover()) && !isOverdue;
+    // Wait for optional services only if the handover is meant to start them again, and then only
+    // until the deadline. They cannot make a start fail.
+    boolean retriesOptional = phase.handover().cause() instanceof Cause.OptionalRetry;
+    boolean waitsForOptional = retriesOptional && !isOverdue;
     boolean serving =
         isOwnerServing(context, assignment)
             || (!waitsForOptional && hasOwnerStartedRequiredServices(context, assignment));
@@ -356,7 +357,9 @@ public final class Handovers {
       return new Step.GiveUp(assignment, owner, List.of(failed));
     }
     if (serving) {
-      return completeHandover(context, recordStartTime(context, assignment, phase), phase);
+      Duration took = Duration.between(phase.moved(), context.now());
+      return completeHandover(
+          context, retriesOptional ? assignment : assignment.withLastStartTook(took), phase);
     }
     // Keep extending the start deadline until the start order is stored, because the owner cannot
     // start before then.
@@ -365,17 +368,6 @@ public final class Handovers {
         assignment.withPhase(new Phase.Starting(phase.handover(), phase.moved(), deadline));
     return AddressCheck.findDriftRepairStep(context, assignment)
         .orElseGet(() -> new Step.WaitForNode(next));
-  }
-
-  /**
-   * Returns the assignment with the duration of the start that has just ended. A handover that only
-   * adds resources to a group does not show what a whole start costs, and is left out.
-   */
-  private static Assignment recordStartTime(
-      HandoverContext context, Assignment assignment, Phase.Starting phase) {
-    return startsStoppedResources(phase.handover())
-        ? assignment
-        : assignment.withLastStartTook(Duration.between(phase.moved(), context.now()));
   }
 
   /** Returns why the start failed, or null if it has not failed or is waiting for an operator. */
@@ -428,18 +420,10 @@ public final class Handovers {
         .isPresent();
   }
 
-  /**
-   * Returns whether the handover starts resources that no node was allowed to run, for example
-   * after their failures have expired.
-   */
-  private static boolean startsStoppedResources(Handover handover) {
-    return handover.cause() instanceof Cause.NodeEligible;
-  }
-
   private static Step completeHandover(
       HandoverContext context, Assignment assignment, Phase.Starting phase) {
     if (!RequiredResources.servesWithout(context.group(), assignment.inactive())
-        || (startsStoppedResources(phase.handover())
+        || (phase.handover().cause() instanceof Cause.OptionalRetry
             && !RequiredResources.areStoppedBySpec(context.group(), assignment.inactive()))) {
       // Omit the OwnerChanged event, because it would announce that the group serves although a
       // required resource is inactive, or that it has recovered although a service failed again.
@@ -486,22 +470,7 @@ public final class Handovers {
             blocked,
             bySpec ? new Cause.TargetRoleStopped() : new Cause.NoEligibleNode(),
             context.placement().reasons(),
-            isOptionalServiceStillDown(context, assignment)));
-  }
-
-  /**
-   * Returns whether the group lacks an optional service that has been down since an earlier try.
-   */
-  private static boolean isOptionalServiceStillDown(
-      HandoverContext context, Assignment assignment) {
-    return RequiredResources.areOptional(context.group(), assignment.inactive())
-        && ActiveWarning.find(
-                context.record(), WarningKind.OPTIONAL_SERVICE_DOWN, context.group().name())
-            .map(ActiveWarning::warning)
-            .filter(down ->
-                assignment.inactive().getFirst().equals(down.resource())
-                    && Objects.equals(assignment.owner(), down.node()))
-            .isPresent();
+            !bySpec && RequiredResources.areOptional(group, inactive)));
   }
 
   private static Step advanceRunningGroup(HandoverContext context, Assignment assignment) {

@@ -276,7 +276,8 @@ public final class Sequencing {
   private static boolean interruptsGroup(Handover handover) {
     return handover.from() != null
         || !(handover.cause() instanceof Cause.FirstStart
-            || handover.cause() instanceof Cause.NodeEligible);
+            || handover.cause() instanceof Cause.NodeEligible
+            || handover.cause() instanceof Cause.OptionalRetry);
   }
 
   /**

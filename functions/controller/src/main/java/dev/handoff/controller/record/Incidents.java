@@ -139,7 +139,9 @@ public final class Incidents {
       case ClusterEvent.GroupPartiallyActive h ->
           createIncidentUpdate(
               new IncidentSubject.Group(h.group()),
-              h.cause() instanceof Cause.TargetRoleStopped ? Action.CLOSE : Action.OPEN);
+              h.cause() instanceof Cause.TargetRoleStopped || h.onlyOptional()
+                  ? Action.CLOSE
+                  : Action.OPEN);
       case ClusterEvent.StartFailed h ->
           createIncidentUpdate(new IncidentSubject.Group(h.group()), Action.OPEN);
       case ClusterEvent.AddressMoveRefused h ->

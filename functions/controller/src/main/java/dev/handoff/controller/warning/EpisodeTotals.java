@@ -208,9 +208,9 @@ final class EpisodeTotals {
     Phase.Handover handover = record.group(group).phase().handoverUnderWay();
     return handover != null
         && switch (handover.cause()) {
-          case Cause.NodeEligible _, Cause.Cancelled _ -> false;
-          // A restart after another group is planned if that group's handover is. The check of the
-          // spec ensures that the recursion ends although a new spec has reversed the order.
+          case Cause.NodeEligible _, Cause.OptionalRetry _, Cause.Cancelled _ -> false;
+          // A restart after another group is planned if that group's handover is. Follow only the
+          // orders of the current spec, which has no cycle, so that the recursion ends.
           case Cause.OrderedAfter(String first) ->
               Sequencing.groupsRestartedBy(record.spec(), first).contains(group)
                   && hasPlannedHandover(record, first);

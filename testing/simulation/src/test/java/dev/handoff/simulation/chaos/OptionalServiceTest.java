@@ -250,7 +250,35 @@ final class OptionalServiceTest extends ScriptedCluster {
     pass(Duration.ofHours(25));
 
     assertEquals(2, mails.size(), mails::toString);
-    assertTrue(mails.getLast().contains("exporter is still down on a"), mails::toString);
+    assertTrue(mails.getLast().contains("it runs without exporter"), mails::toString);
+  }
+
+  @Test
+  void ifItDiesAfterEachStartItsMailsEndToo() {
+    crashAfterEachStartForAnHour();
+
+    pass(Duration.ofHours(2));
+
+    assertEquals(List.of(), mails);
+  }
+
+  @Test
+  void itsRetriesDoNotHideARealFailover() {
+    crashAfterEachStartForAnHour();
+    pass(Duration.ofHours(2));
+
+    powerOff("a");
+    pass(Duration.ofMinutes(2));
+
+    assertTrue(mails.stream().anyMatch(mail -> mail.contains("moved a -> b")), mails::toString);
+  }
+
+  private void crashAfterEachStartForAnHour() {
+    start(ON_OWNER + ALERTS);
+    begin("a", FaultKind.SERVICE_FLAPS, EXPORTER);
+    begin("a", FaultKind.SERVICE_CRASH, EXPORTER).run();
+    pass(Duration.ofHours(1));
+    mails.clear();
   }
 
   @Test
