@@ -446,7 +446,11 @@ public final class GroundTruth {
     long sinceNanos = Math.max(seenBeat.atNanos, timeoutsRestartedAtNanos);
     // The node may have applied a plan with a longer timeout without having confirmed it yet. The
     // controller must allow for that, so use the longest timeout that the node may be following.
-    long oldestPossiblePlanNanos = node(node).lastBeatStoredNanos() - MAX_CONTROLLER_LAG.toNanos();
+    // A node that sends heartbeats but cannot read confirms none of the specs that follow its plan.
+    long oldestPossiblePlanNanos =
+        Math.min(
+            node(node).planSinceNanos(),
+            node(node).lastBeatStoredNanos() - MAX_CONTROLLER_LAG.toNanos());
     Duration timeout =
         longestBeatSetting(
             beat -> beat.timeout().plus(beat.quietDelay()), node, oldestPossiblePlanNanos);

@@ -11,9 +11,12 @@ import dev.handoff.events.GroupReport;
 import dev.handoff.events.GroupReport.Progress;
 import dev.handoff.events.Hold;
 import dev.handoff.events.OperatorCommand;
+import dev.handoff.events.Plan;
 import dev.handoff.events.ResourceReport;
 import dev.handoff.events.ResourceReport.State;
 import dev.handoff.events.link.LinkReport;
+import dev.handoff.events.spec.BeatSpec;
+import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.simulation.fault.Fault;
 import dev.handoff.simulation.fault.FaultKind;
 import java.time.Duration;
@@ -231,6 +234,47 @@ class EligibleTargetOnlyTest {
     cluster.asksFor("node-b");
 
     assertEquals(List.of(), cluster.broken());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"false, 0", "true, 1"})
+  void aLongerTimeoutAppliesUntilTheNodeHasReadALaterPlan(boolean readsPlans, int violations) {
+    ClusterSpec spec = cluster.truth.initialSpec();
+    BeatSpec slow = BeatSpec.withoutLink(Duration.ofSeconds(2), Duration.ofSeconds(60));
+    appliesPlan("node-b", "first");
+    for (ClusterSpec next : List.of(spec.withBeat(slow), spec)) {
+      cluster.pass(Duration.ofMinutes(1));
+      cluster.grants(OperatorCommand.Apply.ofSpec(next));
+    }
+    if (readsPlans) {
+      appliesPlan("node-b", "third");
+    }
+    cluster.pass(Duration.ofMinutes(10));
+    cluster.truth.node("node-b").recordGenuineBeat("boot", 1, false, cluster.nowNanos);
+    cluster.commits(new ClusterEvent.NodeReturned("node-a"));
+    cluster.pass(Duration.ofSeconds(20));
+
+    cluster.asksFor("node-b");
+
+    assertEquals(violations, cluster.broken().size(), cluster.broken()::toString);
+  }
+
+  private void appliesPlan(String node, String version) {
+    ClusterSpec spec = cluster.truth.initialSpec();
+    Plan plan =
+        new Plan(
+            version,
+            spec.cluster(),
+            node,
+            spec.beat(),
+            spec.selfFencing(),
+            spec.groups(),
+            List.of(),
+            List.of(),
+            List.of(),
+            List.of(),
+            Map.of());
+    cluster.truth.node(node).recordAppliedPlan(plan, cluster.nowNanos);
   }
 
   @Test
