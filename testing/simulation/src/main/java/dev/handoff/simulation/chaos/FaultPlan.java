@@ -247,8 +247,9 @@ final class FaultPlan {
       }
     }
     if (kinds.contains(FaultKind.RESTORE)) {
-      // Only the orders of all nodes reveal a restore; see
-      // internals/invariants.md.
+      // Only the nodes' orders reveal a restore, so the controller misses one while it cannot read
+      // them; see internals/handover.md. Leave out the faults that make such reads fail.
+      kinds.removeIf(FaultKind.STORE_DOWN::equals);
       kinds.remove(FaultKind.STORE_THROTTLES);
       kinds.remove(FaultKind.CURSORS_EXPIRE);
     }
