@@ -86,8 +86,8 @@ controller/handover/HandoverStart:
     was: "&& !to.equals(previousOwner)"
     becomes: ""
   - name: lets the owner restart beside another holder
-    was: "|| wouldStartWhileHeldElsewhere(context, assignment, gainsResources)"
-    becomes: ""
+    was: "if (wouldStartWhileHeldElsewhere(context, assignment, gainsResources))"
+    becomes: "if (false)"
   - name: extends a partial start order beside another holder
     was: "wouldStartWhileHeldElsewhere(context, assignment, gainsResources)"
     becomes: "wouldStartWhileHeldElsewhere(context, assignment, false)"
