@@ -11,6 +11,7 @@ import dev.handoff.controller.operation.OperationResult.Granted;
 import dev.handoff.controller.operation.OperationResult.Refused;
 import dev.handoff.controller.operation.OperationResult.Unchanged;
 import dev.handoff.controller.port.NodeChannel.NodeReading;
+import dev.handoff.controller.record.ActiveWarning;
 import dev.handoff.controller.record.Assignment;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.controller.record.NodeRecord.Presence;
@@ -423,6 +424,12 @@ public final class Operations {
   private boolean hasOpenOutagePage(GroupSpec group) {
     return Page.find(record, WarningKind.GROUP_DOWN, group.name())
         .filter(page -> page.recoveredAt() == null)
+        // A page may stay open after the group has recovered. It then counts only for a new outage
+        // that has raised the warning again, and not for the seconds of a switchover.
+        .filter(page ->
+            page.seemedServedSince() == null
+                || ActiveWarning.findRaised(record, WarningKind.GROUP_DOWN, group.name())
+                    .isPresent())
         .isPresent();
   }
 

@@ -2,9 +2,12 @@ package dev.handoff.simulation.chaos;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.handoff.controller.evaluation.Operator;
 import dev.handoff.controller.record.Page;
+import dev.handoff.controller.record.Phase;
 import dev.handoff.events.Alert;
 import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.OperatorCommand;
@@ -137,7 +140,7 @@ class ShortOutagesTest extends ScriptedCluster {
 
   @Test
   void aPageThatHasReturnedStaysOpenTenMinutesLonger() {
-    pageTwice();
+    pageTwice(PROXY);
 
     pass(Duration.ofMinutes(6));
     assertTrue(isPageOpen());
@@ -146,8 +149,23 @@ class ShortOutagesTest extends ScriptedCluster {
   }
 
   @Test
+  void inThatTimeMaintenanceStillWaitsForTheEndOfASwitchover() {
+    pageTwice(PROXY.replace("runs: everywhere", "stop-timeout: 5s"));
+    operate(new OperatorCommand.Cleanup("web", null));
+    operate(OperatorCommand.Move.ordinary("web", owner().equals("a") ? "b" : "a", null));
+    for (int i = 0; i < 3000 && !(record().group("web").phase() instanceof Phase.Starting); i++) {
+      pass(Duration.ofMillis(10));
+    }
+
+    Operator.Reply reply = operate(OperatorCommand.Maintenance.ofDefaultLifetime(true));
+
+    assertTrue(isPageOpen());
+    assertInstanceOf(Operator.Reply.Refused.class, reply);
+  }
+
+  @Test
   void shortOutagesInThatTimeSendNoPage() {
-    pageTwice();
+    pageTwice(PROXY);
 
     for (int i = 0; i < 8; i++) {
       failEverywhere(30, 100);
@@ -158,7 +176,7 @@ class ShortOutagesTest extends ScriptedCluster {
 
   @Test
   void anUnbrokenOutageInThatTimePagesAgainEvenAfterShortOnes() {
-    pageTwice();
+    pageTwice(PROXY);
     for (int i = 0; i < 4; i++) {
       failEverywhere(30, 20);
     }
@@ -207,8 +225,8 @@ class ShortOutagesTest extends ScriptedCluster {
   }
 
   /** Causes two pages, and then lets the group serve for as long as the first all-clear took. */
-  private void pageTwice() {
-    serve(PROXY);
+  private void pageTwice(String yaml) {
+    serve(yaml);
     failEverywhere(90, 240);
     assertFalse(isPageOpen());
     failEverywhere(90, 240);
