@@ -74,6 +74,10 @@ final class LastingOutageIsReported implements Invariant {
       return;
     }
     List<NodeSpec> nodes = intent.spec().nodes();
+    if (!nodes.isEmpty() && nodes.stream().map(NodeSpec::name).allMatch(intent::isOnStandby)) {
+      // Operators have agreed to this outage, so the manual promises no page for it.
+      return;
+    }
     for (GroupSpec group : intent.spec().groups()) {
       List<Service> services = group.withResources(group.resourcesNeededByClients()).services();
       if (nodes.stream()

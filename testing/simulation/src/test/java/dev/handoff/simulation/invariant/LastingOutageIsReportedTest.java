@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.handoff.controller.evaluation.Trigger;
 import dev.handoff.events.Alert;
+import dev.handoff.events.OperatorCommand;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -17,6 +18,15 @@ class LastingOutageIsReportedTest {
   @Test
   void groupThatIsDownWithoutAnAlertIsAViolation() {
     assertEquals(List.of("web is down for PT2H, and no open alert says so"), afterTwoHours());
+  }
+
+  @Test
+  void groupNeedsNoAlertOnlyOnceAllNodesAreOnStandby() {
+    cluster.grants(new OperatorCommand.Standby("node-a", true));
+    assertEquals(1, afterTwoHours().size());
+
+    cluster.grants(new OperatorCommand.Standby("node-b", true));
+    assertEquals(1, afterTwoHours().size());
   }
 
   @Test
