@@ -145,12 +145,25 @@ public final class ActiveInTime {
     } else {
       group.services().forEach(service -> checkService(group, service, owner));
       for (Address address : group.addresses()) {
-        if (!new Place.AtNode(owner).equals(locateAddress.apply(address))) {
+        if (!new Place.AtNode(owner).equals(locateAddress.apply(address))
+            && !mayStayAtGateway(address, group, owner)) {
           violations.add(
               address.name() + " is " + locateAddress.apply(address) + ", not at " + owner);
         }
       }
     }
+  }
+
+  /**
+   * Returns whether a route is at its fallback gateway while a required service really fails on the
+   * owner. For example, a monitor that has never passed restarts nothing, so the failure can last.
+   */
+  private boolean mayStayAtGateway(Address address, GroupSpec group, String owner) {
+    return locateAddress.apply(address) instanceof Place.AtFallback
+        && group.services().stream()
+            .filter(service -> group.requiresResource(service.name()))
+            .map(NodeGroundTruth::nameOnMachine)
+            .anyMatch(truth.node(owner)::isFailing);
   }
 
   /**

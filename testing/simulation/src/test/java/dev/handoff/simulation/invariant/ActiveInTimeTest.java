@@ -14,6 +14,7 @@ import dev.handoff.events.spec.Monitor.OnFail;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 
@@ -64,6 +65,19 @@ class ActiveInTimeTest {
     pointsTo = "node-a";
 
     assertEquals(List.of("eip is AtNode[node=node-a], not at node-b"), problems());
+  }
+
+  @Test
+  void anAddressMayStayAtItsGatewayOnlyWhileTheOwnersServiceFails() {
+    Supplier<List<String>> problems =
+        () ->
+            ActiveInTime.findViolations(
+                cluster.truth, _ -> true, _ -> new Place.AtFallback("nat-1"), cluster.nowNanos);
+    assertEquals(1, problems.get().size());
+
+    cluster.truth.node("node-b").setFailing("httpd", true);
+
+    assertEquals(List.of(), problems.get());
   }
 
   @Test
