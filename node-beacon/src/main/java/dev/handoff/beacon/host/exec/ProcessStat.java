@@ -11,11 +11,13 @@ import java.util.Optional;
  *
  * @param name the process name, truncated to 15 bytes
  * @param state the state letter, where {@code Z} and {@code X} mean that the process is dead
+ * @param parent the pid of the parent process
  * @param processGroup the id of the process group
  * @param startedTicks the start time in clock ticks since boot. Together with the pid, it
  *     identifies a process until the next reboot
  */
-public record ProcessStat(String name, char state, long processGroup, long startedTicks) {
+public record ProcessStat(
+    String name, char state, long parent, long processGroup, long startedTicks) {
 
   /**
    * Returns the status from {@code /proc/PID/stat}, or empty if the process or {@code /proc} does
@@ -50,6 +52,10 @@ public record ProcessStat(String name, char state, long processGroup, long start
     String[] fields = line.substring(line.lastIndexOf(')') + 2).split(" ", -1);
     String name = line.substring(line.indexOf('(') + 1, line.lastIndexOf(')'));
     return new ProcessStat(
-        name, fields[0].charAt(0), Long.parseLong(fields[2]), Long.parseLong(fields[19]));
+        name,
+        fields[0].charAt(0),
+        Long.parseLong(fields[1]),
+        Long.parseLong(fields[2]),
+        Long.parseLong(fields[19]));
   }
 }
