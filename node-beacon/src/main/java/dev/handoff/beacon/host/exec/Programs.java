@@ -33,6 +33,14 @@ public final class Programs {
   private static final Path OWN_JAVA = Path.of(System.getProperty("java.home"), "bin", "java");
 
   /**
+   * The system's tools that the beacon itself needs. They are exempt from the check too, like the
+   * {@code setsid} beside them, through which every program is started. Otherwise a wrong owner of
+   * the root directory would keep all nodes from starting a unit or adding an address.
+   */
+  private static final Pattern OWN_TOOLS =
+      Pattern.compile("(/usr)?/s?bin/(systemctl|journalctl|ip)");
+
+  /**
    * Matches a script's shebang line. Captures the interpreter and, if the interpreter is {@code
    * env}, the program that {@code env} runs.
    */
@@ -126,7 +134,9 @@ public final class Programs {
   }
 
   private static Optional<Refusal> checkWriteAccess(Path program, @Nullable String directory) {
-    if (!RUNNING_AS_ROOT || program.equals(OWN_JAVA)) {
+    if (!RUNNING_AS_ROOT
+        || program.equals(OWN_JAVA)
+        || OWN_TOOLS.matcher(program.toString()).matches()) {
       return Optional.empty();
     }
     try {
