@@ -17,6 +17,9 @@ import org.jspecify.annotations.Nullable;
 /** Starts, stops and checks services by running the commands that the operator has configured. */
 public final class CommandDriver implements ServiceDriver {
 
+  /** The exit code with which a monitor command reports that the service is not running. */
+  private static final int NOT_RUNNING = 7;
+
   private final StateDirectory state;
   private final AllowedCommands commands;
 
@@ -49,17 +52,29 @@ public final class CommandDriver implements ServiceDriver {
   }
 
   /**
-   * Runs the stop command. If that command fails or is killed, the stop still succeeds if the
-   * monitor command reports that the service is not running.
+   * Runs the stop command. If that fails, the monitor command decides whether the service has
+   * stopped, and has the stop timeout to do so.
+   *
+   * <p>Any failure of the monitor is then enough, because many scripts fail to stop a server that
+   * has crashed. Only if the stop command was killed must the monitor report "not running", because
+   * a server whose shutdown hangs fails its monitor too.
    */
   @Override
   public TaskResult stop(Service service, Task task) throws InterruptedException {
-    Result result = commands.run(commandSpecOf(service).stop(), task);
-    TaskResult outcome = toTaskResult(result);
+    TaskResult outcome = toTaskResult(commands.run(commandSpecOf(service).stop(), task));
     if (outcome instanceof TaskResult.Ok) {
       return outcome;
     }
-    return check(service, new Task(0)) instanceof TaskResult.Failed ? TaskResult.OK : outcome;
+    boolean stopWasKilled = task.isKilled();
+    boolean isStopped =
+        Task.runWithTimeout(
+            service.stopTimeout(),
+            check ->
+                commands.run(commandSpecOf(service).monitor(), check)
+                        instanceof Result.Exited monitor
+                    && (monitor.code() == NOT_RUNNING
+                        || (monitor.code() != 0 && !stopWasKilled && !check.isKilled())));
+    return isStopped ? TaskResult.OK : outcome;
   }
 
   @Override

@@ -129,7 +129,7 @@ public final class OcfDriver implements ServiceDriver {
 
   /**
    * Runs the agent's stop action. If that action fails or is killed, the stop still succeeds if the
-   * monitor action reports that the service is not running.
+   * monitor action reports within the stop timeout that the service is not running.
    */
   @Override
   public TaskResult stop(Service service, Task task) throws InterruptedException {
@@ -140,7 +140,8 @@ public final class OcfDriver implements ServiceDriver {
       return TaskResult.OK;
     }
     AgentResult monitorResult =
-        runAgentAction(service, "monitor", Duration.ZERO, timeout, new Task(0));
+        Task.runWithTimeout(
+            timeout, check -> runAgentAction(service, "monitor", Duration.ZERO, timeout, check));
     boolean isStopped =
         monitorResult.exit() == OcfExit.NOT_RUNNING
             || (neverRan && monitorResult.exit() == OcfExit.NOT_INSTALLED);

@@ -19,7 +19,10 @@ import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests command services. A flag file stands in for the service. */
 class CommandDriverTest {
@@ -89,6 +92,30 @@ class CommandDriverTest {
 
     assertEquals(TaskResult.OK, driver.stop(stopped, new Task(1)));
     assertEquals(TaskResult.Failed.of("exited with 1"), driver.stop(running, new Task(2)));
+  }
+
+  @Test
+  void anyFailureOfTheMonitorIsEnoughAfterAStopThatFailedByItself() throws Exception {
+    assertEquals(TaskResult.OK, driver.stop(commands("true", "exit 1", "exit 2"), new Task(1)));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0, false", "1, false", "2, false", "7, true"})
+  void afterAKilledStopOnlyNotRunningMeansStopped(int code, boolean stopped) throws Exception {
+    Task killed = new Task(1);
+    killed.kill();
+
+    TaskResult result = driver.stop(commands("true", "exec sleep 1000", "exit " + code), killed);
+
+    assertEquals(stopped ? TaskResult.OK : TaskResult.Failed.of("killed by SIGKILL"), result);
+  }
+
+  @Test
+  @Timeout(60)
+  void aMonitorThatHangsAfterAFailedStopIsKilledAndProvesNothing() throws Exception {
+    assertEquals(
+        TaskResult.Failed.of("exited with 1"),
+        driver.stop(commands("true", "exit 1", "exec sleep 1000"), new Task(1)));
   }
 
   @Test

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.handoff.beacon.Plans;
 import dev.handoff.beacon.config.Allowed;
 import dev.handoff.beacon.config.Allowed.Names;
 import dev.handoff.beacon.host.exec.Task;
@@ -26,6 +27,7 @@ import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -197,6 +199,17 @@ class OcfDriverTest {
     exits("monitor", 7);
 
     assertEquals(TaskResult.OK, driver.stop(service(), new Task(1)));
+  }
+
+  @Test
+  @Timeout(60)
+  void aMonitorThatHangsAfterAFailedStopIsKilled() throws Exception {
+    Files.writeString(
+        folder.resolve("ocf/resource.d/test/agent"),
+        "#!/bin/sh\n[ $1 = stop ] && exit 1\nexec sleep 1000\n");
+    Service service = Plans.service("web", new ServiceType.Ocf(AGENT, Map.of()));
+
+    assertEquals(TaskResult.Failed.of("test:agent failed (1)"), driver.stop(service, new Task(1)));
   }
 
   @Test
