@@ -254,17 +254,25 @@ public final class Host {
         action.task(),
         task -> {
           killEarlierStart(service, task);
-          return new Event.StopEnded(
-              action.task(),
+          TaskResult result =
               action.lingers() && service.kind() instanceof ServiceType.InterfaceAddress
                   ? addressDriver.stopWithDelayedRemoval(service, task)
-                  : driverFor(service).stop(service, task));
+                  : driverFor(service).stop(service, task);
+          if (result instanceof TaskResult.Ok && hasStartCommand(service)) {
+            state.clearStartCommandPid(service.name());
+          }
+          return new Event.StopEnded(action.task(), result);
         },
         fault -> new Event.StopEnded(action.task(), new TaskResult.Unknown(fault)));
   }
 
+  private static boolean hasStartCommand(Service service) {
+    return service.kind() instanceof ServiceType.Command
+        || service.kind() instanceof ServiceType.Ocf;
+  }
+
   /**
-   * Closes, in the background, the TCP connections of an address that has moved to another node.
+   * * Closes, in the background, the TCP connections of an address that has moved to another node.
    *
    * @param link sends a datagram to the named node without blocking
    * @param log receives the number of connections to close, and each failure

@@ -147,8 +147,8 @@ final class HostTest {
       await().during(Duration.ofMillis(500)).until(events::isEmpty);
       Files.delete(folder.resolve("starting"));
 
-      assertEquals(
-          new Event.Inspected(1, new InspectionResult.Runs()), events.poll(1, TimeUnit.MINUTES));
+      var inspected = assertInstanceOf(Event.Inspected.class, events.poll(1, TimeUnit.MINUTES));
+      assertInstanceOf(InspectionResult.Runs.class, inspected.finding());
     }
   }
 

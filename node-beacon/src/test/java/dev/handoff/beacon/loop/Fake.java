@@ -16,6 +16,10 @@ public final class Fake {
   TaskResult down = TaskResult.Failed.of("connection refused");
 
   @Nullable InspectionResult finding;
+
+  /** The time since its start that an inspection reports. */
+  @Nullable Duration age;
+
   Duration startDelay = LoopHarness.STEP;
   Duration inspectionDelay = LoopHarness.STEP;
   Duration stopDelay = LoopHarness.STEP;

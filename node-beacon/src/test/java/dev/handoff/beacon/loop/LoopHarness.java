@@ -341,7 +341,9 @@ public final class LoopHarness {
       fake.instance = action.task();
     }
     InspectionResult seen =
-        fake.runs ? new InspectionResult.Runs() : InspectionResult.IsStopped.withoutFindings();
+        fake.runs
+            ? new InspectionResult.Runs(fake.age)
+            : InspectionResult.IsStopped.withoutFindings();
     answer(
         fake.inspectionDelay,
         new Event.Inspected(action.task(), fake.finding == null ? seen : fake.finding));

@@ -79,7 +79,7 @@ public final class AddressDriver implements ServiceDriver {
         routing.trackAddress(addressSpecOf(service));
         routing.updateInBackground();
       }
-      return new InspectionResult.Runs();
+      return new InspectionResult.Runs(null);
     } catch (IOException e) {
       return new InspectionResult.Unclear("the interfaces cannot be read: " + e.getMessage());
     }

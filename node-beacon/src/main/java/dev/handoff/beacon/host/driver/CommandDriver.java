@@ -31,7 +31,8 @@ public final class CommandDriver implements ServiceDriver {
   @Override
   public InspectionResult inspect(Service service, Task task) throws InterruptedException {
     return switch (check(service, task)) {
-      case TaskResult.Ok _ -> new InspectionResult.Runs();
+      case TaskResult.Ok _ ->
+          new InspectionResult.Runs(state.findTimeSinceStart(service.name()).orElse(null));
       // Treat every nonzero exit code as stopped, because many scripts exit with 1 instead of the
       // standard 7 for "not running". A later start shows whether the service works.
       case TaskResult.Failed _ -> InspectionResult.IsStopped.withoutFindings();

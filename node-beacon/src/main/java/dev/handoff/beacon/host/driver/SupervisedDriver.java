@@ -94,7 +94,7 @@ public final class SupervisedDriver implements ServiceDriver {
         state.recordServicePid(service.name(), pid);
       }
       Background.run(() -> watchAdoptedProcess(pid, service, task));
-      return new InspectionResult.Runs();
+      return new InspectionResult.Runs(pid.age().orElse(null));
     }
     // The main process is gone, so kill any remaining children, because they may still hold the
     // service's port.

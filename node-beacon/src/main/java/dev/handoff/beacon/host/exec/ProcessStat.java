@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Optional;
 
 /**
@@ -18,6 +19,20 @@ import java.util.Optional;
  */
 public record ProcessStat(
     String name, char state, long parent, long processGroup, long startedTicks) {
+
+  /** The length of a clock tick in {@code /proc}, the same on all supported architectures. */
+  public static final Duration TICK = Duration.ofMillis(10);
+
+  /** Returns the clock ticks since boot, or zero if {@code /proc/uptime} cannot be read. */
+  public static long nowTicks() {
+    try {
+      // The first field is in seconds with two decimals, so its digits are the ticks.
+      return Long.parseLong(
+          Files.readString(Path.of("/proc/uptime")).split(" ", 2)[0].replace(".", ""));
+    } catch (IOException | NumberFormatException _) {
+      return 0;
+    }
+  }
 
   /**
    * Returns the status from {@code /proc/PID/stat}, or empty if the process or {@code /proc} does

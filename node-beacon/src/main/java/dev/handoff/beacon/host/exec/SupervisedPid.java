@@ -3,6 +3,7 @@ package dev.handoff.beacon.host.exec;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Optional;
 
 /**
@@ -36,6 +37,14 @@ public record SupervisedPid(long pid, long startedTicks) {
     return !isReused()
         && ProcessHandle.of(pid).map(ProcessHandle::isAlive).orElse(false)
         && !ProcessStat.isDead(pid);
+  }
+
+  /** Returns how long ago the process was started, or empty if that is unknown. */
+  public Optional<Duration> age() {
+    long nowTicks = ProcessStat.nowTicks();
+    return startedTicks == 0 || nowTicks == 0
+        ? Optional.empty()
+        : Optional.of(ProcessStat.TICK.multipliedBy(Math.max(0, nowTicks - startedTicks)));
   }
 
   /** Returns whether the pid now belongs to another process. */

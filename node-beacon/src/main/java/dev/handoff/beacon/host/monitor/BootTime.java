@@ -1,9 +1,9 @@
 package dev.handoff.beacon.host.monitor;
 
+import dev.handoff.beacon.host.exec.ProcessStat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 
@@ -17,12 +17,6 @@ final class BootTime {
   private static final Path STAT = Path.of("/proc/stat");
   private static final String BOOT_TIME_PREFIX = "btime ";
 
-  /**
-   * The number of clock ticks per second in {@code /proc}, which is the same on all supported
-   * architectures.
-   */
-  private static final long TICKS_PER_SECOND = 100;
-
   private static final Instant INITIAL_BOOT_TIME = readBootTime();
 
   private BootTime() {}
@@ -35,7 +29,7 @@ final class BootTime {
     Instant currentBootTime = readBootTime();
     Instant boot =
         currentBootTime.isBefore(INITIAL_BOOT_TIME) ? currentBootTime : INITIAL_BOOT_TIME;
-    return boot.plus(Duration.ofMillis(ticksSinceBoot * 1000 / TICKS_PER_SECOND));
+    return boot.plus(ProcessStat.TICK.multipliedBy(ticksSinceBoot));
   }
 
   private static Instant readBootTime() {

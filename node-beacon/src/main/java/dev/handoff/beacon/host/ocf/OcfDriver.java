@@ -58,7 +58,8 @@ public final class OcfDriver implements ServiceDriver {
       case NOT_RUNNING, NOT_INSTALLED -> InspectionResult.IsStopped.withoutFindings();
       case OcfExit exit when exit.isInconclusive() ->
           new InspectionResult.Unclear(agentResult.message());
-      case OcfExit _ -> new InspectionResult.Runs();
+      case OcfExit _ ->
+          new InspectionResult.Runs(state.findTimeSinceStart(service.name()).orElse(null));
     };
   }
 
@@ -71,7 +72,7 @@ public final class OcfDriver implements ServiceDriver {
   public InspectionResult recheck(Service service, Task task) throws InterruptedException {
     AgentResult agentResult = runMonitorActionOnce(service, task);
     if (agentResult.isSuccess()) {
-      return new InspectionResult.Runs();
+      return new InspectionResult.Runs(null);
     }
     return agentResult.exit() == OcfExit.NOT_RUNNING
         ? InspectionResult.IsStopped.withoutFindings()

@@ -2,6 +2,7 @@ package dev.handoff.beacon.host.state;
 
 import dev.handoff.beacon.host.exec.ConfinedPaths;
 import dev.handoff.beacon.host.exec.ProcessMark;
+import dev.handoff.beacon.host.exec.ProcessStat;
 import dev.handoff.beacon.host.exec.ServiceLog;
 import dev.handoff.beacon.host.exec.SupervisedPid;
 import dev.handoff.events.Beat;
@@ -20,6 +21,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -37,7 +39,7 @@ import org.jspecify.annotations.Nullable;
  *       BOOT-ID}. On Linux it leads its own process group. A killed beacon leaves its services
  *       running; kill these groups to stop them;
  *   <li>{@code services/NAME.start}: the process of the last start action of a command or OCF
- *       service, in the same format;
+ *       service, in the same format, until the service has been stopped;
  *   <li>{@code logs/NAME.log}: service output;
  *   <li>{@code keep-services}: if it exists at shutdown, the beacon leaves all services running,
  *       sends no heartbeat to announce that it is leaving, and removes the file. Used to replace
@@ -264,8 +266,11 @@ public final class StateDirectory implements AutoCloseable {
    * for it. The file is not synced to disk, because a reboot ends the process anyway.
    */
   public void recordStartCommandPid(String service, SupervisedPid pid) {
+    // Record the present time for a command that has exited before its start time could be read.
+    SupervisedPid timed =
+        pid.startedTicks() == 0 ? new SupervisedPid(pid.pid(), ProcessStat.nowTicks()) : pid;
     try {
-      Files.writeString(startCommandPidFile(service), pid.toPidFileText());
+      Files.writeString(startCommandPidFile(service), timed.toPidFileText());
     } catch (IOException _) {
       // Let the start continue without the pid file. If the beacon restarts during the start, the
       // new beacon cannot wait for the start command. A later recheck still finds the running
@@ -279,10 +284,27 @@ public final class StateDirectory implements AutoCloseable {
    */
   public Optional<SupervisedPid> findStartCommandPid(String service) {
     // Ignore a pid whose start time is unknown, because a later process with the same pid could be
-    // mistaken for the command. The start time is unknown if the command exited immediately.
+    // mistaken for the command.
     return Optional.ofNullable(readFileOrNullOnError(startCommandPidFile(service)))
         .flatMap(SupervisedPid::parse)
         .filter(pid -> pid.startedTicks() != 0);
+  }
+
+  /**
+   * Returns how long ago a beacon ran the start command of a service, or empty if none has since
+   * the boot, or the service has been stopped since.
+   */
+  public Optional<Duration> findTimeSinceStart(String service) {
+    return findStartCommandPid(service).flatMap(SupervisedPid::age);
+  }
+
+  /** Forgets a service's last start command, because the service has been stopped. */
+  public void clearStartCommandPid(String service) {
+    try {
+      Files.deleteIfExists(startCommandPidFile(service));
+    } catch (IOException _) {
+      // Ignore the failed deletion. At worst, a restarted beacon stops the service once more.
+    }
   }
 
   private Path startCommandPidFile(String service) {

@@ -148,7 +148,7 @@ public final class SystemdDriver implements ServiceDriver {
     if (showResult.unit().isActive()) {
       units.flags().allowStart(unitName(service));
       startWatchingUnit(service, task);
-      return new InspectionResult.Runs();
+      return new InspectionResult.Runs(showResult.unit().age(System.nanoTime()));
     }
     if (showResult.unit().isDown()
         && !hasLeftoverProcesses(service, showResult.unit())

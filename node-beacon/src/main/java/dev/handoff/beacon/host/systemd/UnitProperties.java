@@ -4,9 +4,11 @@ import dev.handoff.beacon.host.exec.ExitStatusText;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Output of {@code systemctl show} for a unit.
@@ -21,7 +23,8 @@ record UnitProperties(Map<String, String> values) {
    */
   static final String PROPERTY_OPTION =
       "--property=ActiveState,SubState,MainPID,Job,Result,ExecMainCode,ExecMainStatus,"
-          + "InvocationID,ActiveEnterTimestampMonotonic,TriggeredBy,Restart,"
+          + "InvocationID,InactiveExitTimestampMonotonic,ActiveEnterTimestampMonotonic,"
+          + "TriggeredBy,Restart,"
           + "LoadState,UnitFileState,Type,RemainAfterExit,ConsistsOf,DropInPaths,"
           + "BindsTo,Id,ControlGroup,KillMode,Triggers,Accept,Names";
 
@@ -136,6 +139,16 @@ record UnitProperties(Map<String, String> values) {
    */
   long activeSinceNanos() {
     return numericProperty("ActiveEnterTimestampMonotonic") * 1000;
+  }
+
+  /**
+   * Returns how long ago systemd began to start the unit, or null if it does not say.
+   *
+   * @param nowNanos the current time on the clock of {@link System#nanoTime}
+   */
+  @Nullable Duration age(long nowNanos) {
+    long startedNanos = numericProperty("InactiveExitTimestampMonotonic") * 1000;
+    return startedNanos == 0 ? null : Duration.ofNanos(Math.max(0, nowNanos - startedNanos));
   }
 
   /** Returns the pid of the unit's main process, or zero if the unit has none. */

@@ -1,12 +1,17 @@
 package dev.handoff.beacon.loop.message;
 
+import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
 /** The state of a service before the beacon acts on it. */
 public sealed interface InspectionResult {
 
-  /** The service is running. */
-  record Runs() implements InspectionResult {}
+  /**
+   * The service is running, but may not have finished its start.
+   *
+   * @param age how long ago the service was started, or null if that is unknown
+   */
+  record Runs(@Nullable Duration age) implements InspectionResult {}
 
   /**
    * The service is fully stopped.

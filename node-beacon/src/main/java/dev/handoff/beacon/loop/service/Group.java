@@ -365,7 +365,7 @@ public final class Group {
 
   private boolean areDependenciesRunning(int memberIndex) {
     for (int j = 0; j < memberIndex; j++) {
-      if (dependsOn(memberIndex, j) && !members.get(j).isRunning()) {
+      if (dependsOn(memberIndex, j) && !members.get(j).hasStarted()) {
         return false;
       }
     }

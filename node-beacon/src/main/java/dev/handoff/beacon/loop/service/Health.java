@@ -99,10 +99,19 @@ final class Health {
     return failures.hasNeverPassed() ? failures.record().last() : monitors.neverPassedError();
   }
 
-  /** Starts monitoring a service that an inspection has found already running. */
-  void onFoundRunning(Service spec, long nowNanos) {
+  /**
+   * Starts monitoring a service that an inspection has found already running. The service keeps the
+   * rest of its start timeout, because it may have been started only a moment ago, for example at a
+   * boot or together with the beacon.
+   *
+   * @param age how long ago the service was started, or null if that is unknown
+   */
+  void onFoundRunning(Service spec, @Nullable Duration age, long nowNanos) {
     markHealthy();
     monitors.startMonitoring(spec.monitors(), nowNanos);
+    if (age != null && age.compareTo(spec.startTimeout()) < 0) {
+      monitors.allowWarmUpUntil(Nanos.after(nowNanos, spec.startTimeout().minus(age)));
+    }
   }
 
   /** Starts the monitors of a service whose start action has just finished. */
@@ -229,11 +238,13 @@ final class Health {
 
   /**
    * Returns whether a running service can serve clients. It cannot if it is external and a monitor
-   * fails, or if it is being restarted outside Handoff. The group is then reported as starting, so
-   * that a hung restart raises the same alert as a hung start.
+   * fails, or if it is warming up or being restarted outside Handoff. The group is then reported as
+   * starting, so that a hung restart raises the same alert as a hung start.
    */
   boolean isServing(Service spec) {
-    return isExternal(spec) ? monitors.failure() == null : !monitors.awaitsRestartFromOutside();
+    return isExternal(spec)
+        ? monitors.failure() == null
+        : !monitors.awaitsRestartFromOutside() && !monitors.isWarmingUp();
   }
 
   /**

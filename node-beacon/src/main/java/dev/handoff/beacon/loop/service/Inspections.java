@@ -136,8 +136,8 @@ final class Inspections {
 
   private Phase applyInspectionResult(long task, InspectionResult finding, long nowNanos) {
     return switch (finding) {
-      case InspectionResult.Runs _ -> {
-        health.onFoundRunning(definition.current(), nowNanos);
+      case InspectionResult.Runs(Duration age) -> {
+        health.onFoundRunning(definition.current(), age, nowNanos);
         yield new Phase.Running(task, nowNanos);
       }
       case InspectionResult.IsStopped _ -> {

@@ -59,6 +59,9 @@ public final class MonitorSet {
    */
   private @Nullable Duration fastPollInterval;
 
+  /** The time at which the latest warm-up ends; see {@link #allowWarmUpUntil}. */
+  private long warmUpEndNanos;
+
   /** Polls a newly started service at a short interval, after any start delay. */
   void startVerifying(List<Monitor> monitors, long nowNanos) {
     monitorStates.clear();
@@ -94,7 +97,39 @@ public final class MonitorSet {
   }
 
   /**
-   * Sets the checks that have not passed on any node yet, whose failures are ignored. If a check
+   * Lets a service that was found running finish its start. Until the given time, a monitor that
+   * has not passed yet is polled, and its failures do not count.
+   *
+   * <p>Unlike a start by the beacon, a warm-up cannot fail. When it ends, {@code fall} and {@code
+   * on-fail} apply as usual, because the service may have worked before the beacon found it.
+   */
+  void allowWarmUpUntil(long endNanos) {
+    warmUpEndNanos = endNanos;
+    monitorStates.forEach(state -> state.awaitsFirstPass = true);
+  }
+
+  /** Returns whether a monitor still waits for a service that was found running to warm up. */
+  boolean isWarmingUp() {
+    for (MonitorState state : monitorStates) {
+      if (state.awaitsFirstPass && !state.isInStartDelay()) {
+        return true;
+      }
+    }
+    return false;
+  }
+
+  /** Replaces the monitors of a running service. The new ones get the rest of a warm-up. */
+  void replaceMonitors(List<Monitor> monitors, long nowNanos, Outbox out) {
+    boolean wasWarmingUp = isWarmingUp();
+    stopMonitoring(out);
+    startMonitoring(monitors, nowNanos);
+    if (wasWarmingUp) {
+      allowWarmUpUntil(warmUpEndNanos);
+    }
+  }
+
+  /**
+   * * Sets the checks that have not passed on any node yet, whose failures are ignored. If a check
    * has only failed here but has now passed on another node, it runs again immediately, because its
    * failures are no longer ignored.
    */
@@ -357,6 +392,10 @@ public final class MonitorSet {
       return null;
     }
     state.isRetryAfterPause = false;
+    if (outcome instanceof TaskResult.Failed && isExcusedByWarmUp(state, nowNanos)) {
+      state.nextRunNanos = Nanos.after(nowNanos, VERIFYING_INTERVAL);
+      return null;
+    }
     if (state.consecutiveFailures == 0) {
       state.failingSinceNanos = state.lastRunStartNanos;
     }
@@ -377,6 +416,7 @@ public final class MonitorSet {
     }
     outcome = ignoreFailureIfNeverPassed(state, outcome);
     state.lastResult = outcome;
+    state.awaitsFirstPass = false;
     Duration interval = state.monitor.interval();
     boolean rerunRequested = state.rerunRequested;
     state.rerunRequested = false;
@@ -398,10 +438,15 @@ public final class MonitorSet {
     return new MonitorResult(state.monitor, outcome);
   }
 
+  /** Returns whether a failure may only mean that the service has not finished its start. */
+  private boolean isExcusedByWarmUp(MonitorState state, long nowNanos) {
+    return state.awaitsFirstPass && !state.reportedDown && nowNanos < warmUpEndNanos;
+  }
+
   /**
-   * Returns the outcome, but replaces a failure with "unknown" if the check has never passed on any
-   * node. Otherwise a mistake in the spec, such as a wrong port, would restart working services on
-   * every node.
+   * * Returns the outcome, but replaces a failure with "unknown" if the check has never passed on
+   * any node. Otherwise a mistake in the spec, such as a wrong port, would restart working services
+   * on every node.
    */
   private TaskResult ignoreFailureIfNeverPassed(MonitorState state, TaskResult outcome) {
     if (outcome instanceof TaskResult.Failed failed && hasNeverPassedOnAnyNode(state)) {
@@ -438,6 +483,9 @@ public final class MonitorSet {
      * monitor is removed when it first passes.
      */
     boolean temporary;
+
+    /** Whether the service may be warming up, and this monitor has had no result that counts. */
+    boolean awaitsFirstPass;
 
     /** Whether the monitor must run again as soon as the current run ends. */
     boolean rerunRequested;

@@ -47,13 +47,13 @@ final class Monitoring {
    */
   Phase replaceMonitors(Phase.Monitored phase, long nowNanos, Outbox out) {
     Service spec = definition.current();
-    health.monitors().stopMonitoring(out);
     if (phase instanceof Phase.Verifying) {
       // Give the new monitors a full start timeout, because the start may have used up its time
       // waiting for a wrong monitor that the new plan corrects.
+      health.monitors().stopMonitoring(out);
       return verifyStart(Phase.Verifying.startingNow(phase.instance(), spec, nowNanos), nowNanos);
     }
-    health.monitors().startMonitoring(spec.monitors(), nowNanos);
+    health.monitors().replaceMonitors(spec.monitors(), nowNanos, out);
     return phase;
   }
 

@@ -129,8 +129,13 @@ public final class ServiceMachine {
     return phase instanceof Phase.Running;
   }
 
+  /** Returns whether the service has finished its start, so that its dependents may start. */
+  boolean hasStarted() {
+    return isRunning() && !health.monitors().isWarmingUp();
+  }
+
   /**
-   * Returns whether the service is running and {@linkplain Health#isServing can serve clients}.
+   * * Returns whether the service is running and {@linkplain Health#isServing can serve clients}.
    * Also returns true for a newly added service that has failed and never worked, because its group
    * does not depend on it.
    */

@@ -83,6 +83,9 @@ record ServiceReport(
     if (health.exitDetail() != null || health.monitors().failure() != null) {
       return State.FAILED;
     }
+    if (health.monitors().isWarmingUp()) {
+      return State.STARTING;
+    }
     return health.monitors().unknownResult() == null ? State.RUNNING : State.UNKNOWN;
   }
 

@@ -59,7 +59,7 @@ class CommandDriverTest {
     assertEquals(TaskResult.OK, driver.start(service, new Task(2)));
     assertTrue(Files.exists(folder.resolve("flag")));
     assertEquals(TaskResult.OK, driver.check(service, new Task(3)));
-    assertEquals(new InspectionResult.Runs(), driver.inspect(service, new Task(4)));
+    assertEquals(new InspectionResult.Runs(null), driver.inspect(service, new Task(4)));
 
     assertEquals(TaskResult.OK, driver.stop(service, new Task(5)));
     assertEquals(TaskResult.Failed.of("monitor exited with 7"), driver.check(service, new Task(6)));

@@ -70,7 +70,7 @@ class SupervisedDriverTest {
 
     start(service);
 
-    assertEquals(new InspectionResult.Runs(), driver.recheck(service, new Task(3)));
+    assertInstanceOf(InspectionResult.Runs.class, driver.recheck(service, new Task(3)));
   }
 
   @Test
@@ -180,7 +180,7 @@ class SupervisedDriverTest {
     SupervisedDriver next =
         new SupervisedDriver(state, new AllowedCommands(Plans.ALLOW_ALL), exits);
 
-    assertEquals(new InspectionResult.Runs(), next.inspect(sh(""), new Task(7)));
+    assertInstanceOf(InspectionResult.Runs.class, next.inspect(sh(""), new Task(7)));
 
     kill("KILL", state.findServicePid("web").orElseThrow().pid());
     List<Exits.Exit> both = List.of(exits.await(), exits.await());

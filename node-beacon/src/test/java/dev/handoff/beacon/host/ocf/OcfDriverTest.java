@@ -157,7 +157,7 @@ class OcfDriverTest {
     exits("monitor", code);
 
     assertEquals(TaskResult.OK, driver.check(service(), new Task(1)));
-    assertEquals(new InspectionResult.Runs(), driver.inspect(service(), new Task(2)));
+    assertEquals(new InspectionResult.Runs(null), driver.inspect(service(), new Task(2)));
   }
 
   @ParameterizedTest
@@ -182,7 +182,7 @@ class OcfDriverTest {
   void failedServiceCountsAsRunning(int code) throws Exception {
     exits("monitor", code);
 
-    assertEquals(new InspectionResult.Runs(), driver.inspect(service(), new Task(1)));
+    assertEquals(new InspectionResult.Runs(null), driver.inspect(service(), new Task(1)));
   }
 
   @ParameterizedTest

@@ -43,7 +43,7 @@ class SystemdDriverTest {
     SystemdDriver driver = systemctl("echo ActiveState=" + state);
 
     assertEquals(TaskResult.OK, driver.check(HTTPD, new Task(1)));
-    assertEquals(new InspectionResult.Runs(), driver.inspect(HTTPD, new Task(2)));
+    assertEquals(new InspectionResult.Runs(null), driver.inspect(HTTPD, new Task(2)));
   }
 
   @ParameterizedTest

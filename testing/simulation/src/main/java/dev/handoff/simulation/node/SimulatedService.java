@@ -20,6 +20,9 @@ final class SimulatedService {
   final String name;
   boolean runs;
 
+  /** When it last began to run, on the machine's clock. */
+  long startedNanos;
+
   /** Whether the beacon's start of the service has not ended yet; it may run by then. */
   boolean starts;
 

@@ -43,7 +43,7 @@ class AddressDriverTest {
     assertEquals(InspectionResult.IsStopped.withoutFindings(), driver.inspect(VIP, new Task(1)));
 
     assertEquals(TaskResult.OK, driver.start(VIP, new Task(2)));
-    assertEquals(new InspectionResult.Runs(), driver.inspect(VIP, new Task(3)));
+    assertEquals(new InspectionResult.Runs(null), driver.inspect(VIP, new Task(3)));
     assertEquals(TaskResult.OK, driver.check(VIP, new Task(4)));
 
     assertEquals(TaskResult.OK, driver.stop(VIP, new Task(5)));
@@ -135,7 +135,7 @@ class AddressDriverTest {
     Service other = onMachine(Address.PrivateIp.inboundOnly("vip", "127.77.0.2", 32));
 
     assertEquals(TaskResult.OK, new AddressDriver("lo", null, _ -> {}).start(other, new Task(1)));
-    assertEquals(new InspectionResult.Runs(), driver.inspect(other, new Task(2)));
+    assertEquals(new InspectionResult.Runs(null), driver.inspect(other, new Task(2)));
   }
 
   @Test

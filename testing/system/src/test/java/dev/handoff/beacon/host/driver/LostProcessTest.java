@@ -3,6 +3,7 @@ package dev.handoff.beacon.host.driver;
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.handoff.beacon.Plans;
@@ -94,7 +95,7 @@ class LostProcessTest {
     state.close();
     startsABeacon();
 
-    assertEquals(new InspectionResult.Runs(), driver.inspect(SLEEP, new Task(2)));
+    assertInstanceOf(InspectionResult.Runs.class, driver.inspect(SLEEP, new Task(2)));
     assertEquals(started, state.findServicePid("web"));
   }
 }

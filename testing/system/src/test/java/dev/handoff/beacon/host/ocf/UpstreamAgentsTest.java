@@ -123,7 +123,7 @@ class UpstreamAgentsTest {
     assertEquals(InspectionResult.IsStopped.withoutFindings(), driver.inspect(service, task()));
     try {
       assertEquals(TaskResult.OK, driver.start(service, task()));
-      assertEquals(new InspectionResult.Runs(), driver.inspect(service, task()));
+      assertInstanceOf(InspectionResult.Runs.class, driver.inspect(service, task()));
       assertEquals(TaskResult.OK, driver.check(service, task()));
     } finally {
       assertEquals(TaskResult.OK, driver.stop(service, task()));
