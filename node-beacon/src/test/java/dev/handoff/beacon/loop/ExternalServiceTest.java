@@ -3,8 +3,10 @@ package dev.handoff.beacon.loop;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.handoff.beacon.Plans;
+import dev.handoff.beacon.loop.message.Action;
 import dev.handoff.beacon.loop.message.TaskResult;
 import dev.handoff.events.Role;
+import dev.handoff.events.spec.Monitor;
 import dev.handoff.events.spec.Service;
 import dev.handoff.events.spec.ServiceType;
 import java.time.Duration;
@@ -61,5 +63,54 @@ class ExternalServiceTest {
     world.run(A_WHILE);
 
     assertEquals("start db", world.steps());
+  }
+
+  @Test
+  void aFailingCheckKeepsItsIntervalWhenTheBeaconStarts() {
+    LoopHarness world = restartedWhileFailing(Plans.everywhere(checkedOnceAMinute()));
+
+    world.run(A_WHILE);
+
+    assertEquals(2, world.actions(Action.RunMonitor.class).size());
+    assertEquals(1, world.report("db").failures());
+  }
+
+  @Test
+  void oneFailedCheckAtTheStartOfTheBeaconIsNoFailure() {
+    LoopHarness world = restartedWhileFailing(Plans.everywhere(checkedOnceAMinute()));
+
+    world.service("db").health = TaskResult.OK;
+    world.run(A_WHILE);
+
+    assertEquals(0, world.report("db").failures());
+  }
+
+  @Test
+  void aServiceThatRunsOnlyOnTheOwnerIsPolled() {
+    LoopHarness world = restartedWhileFailing(checkedOnceAMinute());
+
+    world.service("db").health = TaskResult.OK;
+    world.run(Duration.ofMillis(500));
+
+    assertEquals("ACTIVE 1", world.progress());
+  }
+
+  private static Service checkedOnceAMinute() {
+    var check = new Monitor.Check.Command(List.of("costly"));
+    return Plans.service(
+        "db",
+        new ServiceType.External(),
+        Monitor.immediate(
+            check, Duration.ofMinutes(1), Duration.ofSeconds(2), Monitor.OnFail.RESTART));
+  }
+
+  private static LoopHarness restartedWhileFailing(Service service) {
+    LoopHarness world = LoopHarness.active(Plans.of("1", service));
+    world.service("db").health = BAD;
+    world.service("db").runs = false; // What the inspection of an external service always finds.
+    world.done.clear();
+    world.restartBeacon();
+    world.run(Duration.ofSeconds(2));
+    return world;
   }
 }

@@ -118,6 +118,11 @@ final class Health {
   void startVerifying(Service spec, long nowNanos) {
     verifyingSinceNanos = nowNanos;
     monitors.startVerifying(spec.monitors(), nowNanos);
+    if (isExternal(spec) && spec.runs() == Service.Runs.EVERYWHERE) {
+      // Nothing was started and no takeover waits, and a check may be costly or have side effects.
+      Duration shortlyBeforeTimeout = spec.startTimeout().multipliedBy(3).dividedBy(4);
+      monitors.keepOwnIntervals(Nanos.after(nowNanos, shortlyBeforeTimeout));
+    }
   }
 
   /** Records that the monitors have passed for the first time since the service was started. */

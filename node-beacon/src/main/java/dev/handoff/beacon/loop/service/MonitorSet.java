@@ -59,6 +59,9 @@ public final class MonitorSet {
    */
   private @Nullable Duration fastPollInterval;
 
+  /** The time of the extra run of {@link #keepOwnIntervals}, or null if that does not apply. */
+  private @Nullable Long extraRunNanos;
+
   /** The time at which the latest warm-up ends; see {@link #allowWarmUpUntil}. */
   private long warmUpEndNanos;
 
@@ -69,6 +72,16 @@ public final class MonitorSet {
         monitorStates.add(
             new MonitorState(monitor, Nanos.after(nowNanos, monitor.startDelayOrZero()))));
     fastPollInterval = VERIFYING_INTERVAL;
+    extraRunNanos = null;
+  }
+
+  /**
+   * Makes the verification repeat a failing monitor at the monitor's own interval, and once more at
+   * the given time. Without that run, one failed check could decide the verification if the
+   * interval is longer than the start timeout.
+   */
+  void keepOwnIntervals(long extraRunAtNanos) {
+    extraRunNanos = extraRunAtNanos;
   }
 
   /** Polls a service that has failed, until its monitors pass again. */
@@ -431,6 +444,11 @@ public final class MonitorSet {
           fastPollInterval.equals(RECOVERY_INTERVAL)
               ? Nanos.after(nowNanos, interval)
               : Nanos.NEVER;
+    } else if (extraRunNanos != null) {
+      state.nextRunNanos =
+          Math.min(
+              Nanos.after(state.lastRunStartNanos, interval),
+              state.lastRunStartNanos < extraRunNanos ? extraRunNanos : Nanos.NEVER);
     } else {
       long delayNanos = Math.min(Nanos.of(interval), Nanos.of(fastPollInterval));
       state.nextRunNanos = Nanos.after(nowNanos, delayNanos);
