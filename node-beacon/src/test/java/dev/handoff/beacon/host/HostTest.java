@@ -38,6 +38,7 @@ import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests the task results that the loop receives. */
@@ -149,6 +150,32 @@ final class HostTest {
 
       var inspected = assertInstanceOf(Event.Inspected.class, events.poll(1, TimeUnit.MINUTES));
       assertInstanceOf(InspectionResult.Runs.class, inspected.finding());
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1, false, true", "7, false, false", "1, true, false"})
+  @LinuxOnly
+  void aStartedCommandServiceCountsAsRunningUntilItIsProvedStopped(
+      int monitorCode, boolean stop, boolean runs) throws Exception {
+    BlockingQueue<Event> events = new LinkedBlockingQueue<>();
+    List<String> monitor = List.of("sh", "-c", "exit " + monitorCode);
+    Service service =
+        Plans.service("db", new ServiceType.Command(List.of("true"), List.of("true"), monitor));
+    try (StateDirectory state = StateDirectory.open(folder)) {
+      Host former = new Host(state, config(Plans.ALLOW_ALL), events::add, _ -> {});
+      former.start(new Action.Start(1, service));
+      events.take();
+      if (stop) {
+        former.stop(new Action.Stop(2, service, false));
+        events.take();
+      }
+
+      new Host(state, config(Plans.ALLOW_ALL), events::add, _ -> {})
+          .inspect(new Action.Inspect(1, service, false));
+
+      var inspected = assertInstanceOf(Event.Inspected.class, events.take());
+      assertEquals(runs, inspected.finding() instanceof InspectionResult.Runs, inspected::toString);
     }
   }
 

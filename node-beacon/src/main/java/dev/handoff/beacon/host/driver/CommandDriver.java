@@ -10,6 +10,7 @@ import dev.handoff.beacon.loop.message.InspectionResult;
 import dev.handoff.beacon.loop.message.TaskResult;
 import dev.handoff.events.spec.Service;
 import dev.handoff.events.spec.ServiceType;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -28,15 +29,31 @@ public final class CommandDriver implements ServiceDriver {
     this.commands = commands;
   }
 
+  /**
+   * Runs the monitor command. A service that a beacon has started, and has not stopped since,
+   * counts as stopped only if the monitor reports "not running". After any other failure it may
+   * still be starting, or hang in its shutdown.
+   */
   @Override
   public InspectionResult inspect(Service service, Task task) throws InterruptedException {
-    return switch (check(service, task)) {
-      case TaskResult.Ok _ ->
-          new InspectionResult.Runs(state.findTimeSinceStart(service.name()).orElse(null));
-      // Treat every nonzero exit code as stopped, because many scripts exit with 1 instead of the
+    return inspect(service, state.findTimeSinceStart(service.name()).orElse(null), task);
+  }
+
+  /** Ignores the beacon's last start, because an operator may have stopped the service since. */
+  @Override
+  public InspectionResult recheck(Service service, Task task) throws InterruptedException {
+    return inspect(service, null, task);
+  }
+
+  private InspectionResult inspect(Service service, @Nullable Duration sinceStart, Task task)
+      throws InterruptedException {
+    return switch (commands.run(commandSpecOf(service).monitor(), task)) {
+      case Result.Exited r when r.code() == 0 || (r.code() != NOT_RUNNING && sinceStart != null) ->
+          new InspectionResult.Runs(sinceStart);
+      // Treat the other failures as stopped, because many scripts exit with 1 instead of the
       // standard 7 for "not running". A later start shows whether the service works.
-      case TaskResult.Failed _ -> InspectionResult.IsStopped.withoutFindings();
-      case TaskResult.Unknown o -> new InspectionResult.Unclear(o.detail());
+      case Result.Exited _ -> InspectionResult.IsStopped.withoutFindings();
+      case Result.NotRun r -> new InspectionResult.Unclear("monitor cannot be run: " + r.reason());
     };
   }
 
