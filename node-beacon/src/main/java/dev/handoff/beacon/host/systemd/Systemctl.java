@@ -24,7 +24,28 @@ final class Systemctl {
 
   private static final Duration JOURNAL_TIMEOUT = Duration.ofMillis(500);
 
-  private record Batch(List<String> units, CompletableFuture<List<String>> states) {}
+  /**
+   * How long a query that must not fail is repeated. systemd refuses connections for a moment while
+   * it re-executes itself, as it does in its own upgrade.
+   */
+  private static final Duration RETRY_TIME = Duration.ofSeconds(5);
+
+  private static final Duration RETRY_INTERVAL = Duration.ofMillis(200);
+
+  private record Batch(List<String> units, CompletableFuture<List<String>> outputs) {}
+
+  /** systemd has not answered a query, so the state of a unit is unknown. */
+  static final class QueryException extends Exception {
+    private static final long serialVersionUID = 1;
+
+    QueryException(String message) {
+      super(message);
+    }
+
+    String describe() {
+      return String.valueOf(getMessage());
+    }
+  }
 
   private final String program;
   private @Nullable Batch pendingBatch;
@@ -80,23 +101,10 @@ final class Systemctl {
   }
 
   /**
-   * Returns the names of the loaded units that match a pattern. Omits failed units, because they
-   * accumulate over time.
+   * Like {@link #show}, but concurrent callers share one {@code systemctl} process. A backup asks
+   * for all its units at the same moment, and starting processes is most of its work.
    */
-  List<String> listUnits(String pattern, Task task) throws InterruptedException {
-    String states = "--state=active,activating,deactivating,reloading,inactive";
-    Result listed =
-        call(task, List.of(pattern), "list-units", "--plain", "--no-legend", "--full", states);
-    return listed instanceof Result.Exited r && r.code() == 0
-        ? r.output().lines().map(line -> line.strip().split(" ", 2)[0]).toList()
-        : List.of();
-  }
-
-  /**
-   * Returns whether the unit is inactive or failed, or false if its state cannot be read.
-   * Concurrent callers share one {@code systemctl} process.
-   */
-  boolean isDown(String unit, Task task) throws InterruptedException {
+  ShowResult showInBatch(String unit, Task task) throws InterruptedException {
     Batch batch;
     int index;
     synchronized (this) {
@@ -109,24 +117,69 @@ final class Systemctl {
       batch.units().add(unit);
     }
     if (index == 0) {
-      queryUnitStates(batch, task);
+      runBatch(batch, task);
     }
-    List<String> states = batch.states().join();
-    return states.size() == batch.units().size()
-        && List.of("inactive", "failed").contains(states.get(index));
+    List<String> outputs = batch.outputs().join();
+    return outputs.size() == batch.units().size() && outputs.get(index).contains("ActiveState=")
+        ? new ShowResult(UnitProperties.parse(outputs.get(index)), null)
+        : show(unit, task);
   }
 
-  private void queryUnitStates(Batch batch, Task task) throws InterruptedException {
+  private void runBatch(Batch batch, Task task) throws InterruptedException {
     try {
       LockSupport.parkNanos(BATCH_WINDOW.toNanos());
       synchronized (this) {
         pendingBatch = null;
       }
-      if (call(task, batch.units(), "is-active") instanceof Result.Exited r) {
-        batch.states().complete(r.output().lines().toList());
+      if (call(task, batch.units(), "show", UnitProperties.PROPERTY_OPTION)
+              instanceof Result.Exited r
+          && r.code() == 0) {
+        // systemctl keeps the order of the units, and separates them with an empty line.
+        batch.outputs().complete(List.of(r.output().split("\n\n", -1)));
       }
     } finally {
-      batch.states().complete(List.of());
+      batch.outputs().complete(List.of());
+    }
+  }
+
+  /**
+   * Returns the properties of a unit, for a caller that must not mistake an error for an answer.
+   *
+   * @throws QueryException if systemd has not answered within {@link #RETRY_TIME}
+   */
+  UnitProperties requireProperties(String unit, Task task)
+      throws QueryException, InterruptedException {
+    return UnitProperties.parse(query(task, unit, "show", UnitProperties.PROPERTY_OPTION));
+  }
+
+  /**
+   * Returns the names of the loaded units that match a pattern. Omits failed units, because they
+   * accumulate over time.
+   *
+   * @throws QueryException if systemd has not answered within {@link #RETRY_TIME}
+   */
+  List<String> listUnits(String pattern, Task task) throws QueryException, InterruptedException {
+    String states = "--state=active,activating,deactivating,reloading,inactive";
+    return query(task, pattern, "list-units", "--plain", "--no-legend", "--full", states)
+        .lines()
+        .map(line -> line.strip().split(" ", 2)[0])
+        .toList();
+  }
+
+  private String query(Task task, String unit, String... args)
+      throws QueryException, InterruptedException {
+    long deadlineNanos = System.nanoTime() + RETRY_TIME.toNanos();
+    while (true) {
+      switch (call(task, List.of(unit), args)) {
+        case Result.Exited r when r.code() == 0 -> {
+          return r.output();
+        }
+        case Result.Exited _ when !task.isKilled() && System.nanoTime() - deadlineNanos < 0 ->
+            Thread.sleep(RETRY_INTERVAL);
+        case Result.Exited r ->
+            throw new QueryException("systemctl " + args[0] + " " + r.describe());
+        case Result.NotRun r -> throw new QueryException("systemctl cannot be run: " + r.reason());
+      }
     }
   }
 

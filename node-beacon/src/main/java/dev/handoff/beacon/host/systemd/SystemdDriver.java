@@ -3,6 +3,7 @@ package dev.handoff.beacon.host.systemd;
 import dev.handoff.beacon.host.driver.Advice;
 import dev.handoff.beacon.host.driver.ServiceDriver;
 import dev.handoff.beacon.host.exec.Task;
+import dev.handoff.beacon.host.systemd.Systemctl.QueryException;
 import dev.handoff.beacon.loop.message.InspectionResult;
 import dev.handoff.beacon.loop.message.TaskResult;
 import dev.handoff.beacon.loop.message.TaskResult.Recovery;
@@ -44,12 +45,6 @@ public final class SystemdDriver implements ServiceDriver {
   private final UnitMembers members;
   private final LongConsumer onUnitDown;
   private final Map<String, RunningUnit> runningUnits = new ConcurrentHashMap<>();
-
-  /**
-   * The names of the services that an inspection found neither running nor fully stopped. They need
-   * a full inspection at the next recheck, because an "inactive" unit may still have processes.
-   */
-  private final Set<String> servicesInTransition = ConcurrentHashMap.newKeySet();
 
   /**
    * Creates a driver that watches running units.
@@ -141,33 +136,37 @@ public final class SystemdDriver implements ServiceDriver {
 
   @Override
   public InspectionResult inspect(Service service, Task task) throws InterruptedException {
-    Systemctl.ShowResult showResult = systemctl.show(unitName(service), task);
-    if (showResult.error() != null) {
-      return new InspectionResult.Unclear(showResult.error());
-    }
-    if (showResult.unit().isActive()) {
-      units.flags().allowStart(unitName(service));
-      startWatchingUnit(service, task);
-      return new InspectionResult.Runs(showResult.unit().age(System.nanoTime()));
-    }
-    if (showResult.unit().isDown()
-        && !hasLeftoverProcesses(service, showResult.unit())
-        && !hasRunningTriggeredUnit(service, showResult.unit(), task)) {
-      return recordServiceStopped(service);
-    }
-    servicesInTransition.add(service.name());
-    return new InspectionResult.InTransition();
+    return inspect(service, systemctl.show(unitName(service), task), task);
   }
 
   @Override
   public InspectionResult recheck(Service service, Task task) throws InterruptedException {
     restoreDropIns();
-    boolean stateSuffices =
-        !servicesInTransition.contains(service.name())
-            && !UnitMembers.isTriggerUnit(unitName(service));
-    return stateSuffices && systemctl.isDown(unitName(service), task)
-        ? recordServiceStopped(service)
-        : inspect(service, task);
+    return inspect(service, systemctl.showInBatch(unitName(service), task), task);
+  }
+
+  private InspectionResult inspect(Service service, Systemctl.ShowResult showResult, Task task)
+      throws InterruptedException {
+    if (showResult.error() != null) {
+      return new InspectionResult.Unclear(showResult.error());
+    }
+    UnitProperties unit = showResult.unit();
+    if (unit.isActive()) {
+      units.flags().allowStart(unitName(service));
+      startWatchingUnit(service, task);
+      return new InspectionResult.Runs(unit.age(System.nanoTime()));
+    }
+    try {
+      if (!unit.isDown()
+          || hasLeftoverProcesses(service, unit)
+          || hasRunningMember(service, unit, task)) {
+        return new InspectionResult.InTransition();
+      }
+    } catch (QueryException e) {
+      return new InspectionResult.Unclear(e.describe());
+    }
+    units.flags().blockStartUnlessRunning(unitName(service));
+    return InspectionResult.IsStopped.withoutFindings();
   }
 
   @Override
@@ -179,12 +178,6 @@ public final class SystemdDriver implements ServiceDriver {
       case "bad-setting" -> Optional.of("unit " + unitName(service) + " has a bad setting");
       default -> Optional.empty();
     };
-  }
-
-  private InspectionResult recordServiceStopped(Service service) {
-    servicesInTransition.remove(service.name());
-    units.flags().blockStartUnlessRunning(unitName(service));
-    return InspectionResult.IsStopped.withoutFindings();
   }
 
   @Override
@@ -261,11 +254,33 @@ public final class SystemdDriver implements ServiceDriver {
     task.onKill(() -> Task.runInBackground(() -> killUnitAndDependents(unit)));
     Runnable cancelTimer =
         Task.runAfterDelay(service.stopTimeout().dividedBy(2), () -> forceStopIfShuttingDown(unit));
-    TaskResult stopped = systemctl.run(new Task(0), unit, "stop");
-    cancelTimer.run();
-    return stopped instanceof TaskResult.Ok || systemctl.isDown(unit, new Task(0))
-        ? stopDependentUnits(service, task)
-        : stopped;
+    try {
+      TaskResult stopped = runStopJob(unit, task);
+      cancelTimer.run();
+      return stopped instanceof TaskResult.Ok ? stopDependentUnits(service, task) : stopped;
+    } catch (QueryException e) {
+      cancelTimer.run();
+      return TaskResult.Failed.of(e.describe());
+    }
+  }
+
+  /**
+   * Runs {@code systemctl stop}. If that fails, the unit's state decides, because {@code systemctl}
+   * also fails when it loses its connection to systemd.
+   */
+  private TaskResult runStopJob(String unit, Task task)
+      throws QueryException, InterruptedException {
+    while (true) {
+      TaskResult stopped = systemctl.run(new Task(0), unit, "stop");
+      if (stopped instanceof TaskResult.Ok) {
+        return stopped;
+      }
+      UnitProperties state = systemctl.requireProperties(unit, new Task(0));
+      if (!state.isDeactivating() || task.isKilled()) {
+        return state.isDown() ? TaskResult.OK : stopped;
+      }
+      Thread.sleep(UnitWatch.POLL_INTERVAL);
+    }
   }
 
   /**
@@ -280,8 +295,9 @@ public final class SystemdDriver implements ServiceDriver {
    * units are stopped too, because a unit whose start is waiting for another unit is still
    * inactive.
    */
-  private TaskResult stopDependentUnits(Service service, Task task) throws InterruptedException {
-    UnitProperties parentUnit = systemctl.show(unitName(service), new Task(0)).unit();
+  private TaskResult stopDependentUnits(Service service, Task task)
+      throws QueryException, InterruptedException {
+    UnitProperties parentUnit = systemctl.requireProperties(unitName(service), new Task(0));
     List<String> names = List.copyOf(members.findMembers(parentUnit, new Task(0)).keySet());
     if (!names.isEmpty()) {
       // Queue all stop jobs first, so that the units stop in parallel and Restart= cannot restart a
@@ -290,26 +306,28 @@ public final class SystemdDriver implements ServiceDriver {
     }
     for (String member : names) {
       task.onKill(() -> Task.runInBackground(() -> killUnit(member)));
-      TaskResult stopped = systemctl.run(new Task(0), member, "stop");
-      if (!(stopped instanceof TaskResult.Ok) && !systemctl.isDown(member, new Task(0))) {
+      TaskResult stopped = runStopJob(member, task);
+      if (!(stopped instanceof TaskResult.Ok)) {
         return stopped;
       }
-      awaitLeftoverProcesses(service, systemctl.show(member, new Task(0)).unit());
+      awaitLeftoverProcesses(service, systemctl.requireProperties(member, new Task(0)));
     }
     awaitLeftoverProcesses(service, parentUnit);
     return TaskResult.OK;
   }
 
   /**
-   * Returns whether the service is an exclusive timer, socket or path unit, and a unit that it
-   * triggers is running or about to run.
+   * Returns whether a member of an inactive, exclusive unit has processes, or whether a timer,
+   * socket or path unit has triggered a unit that is about to run. A blocked unit stays inactive
+   * when someone starts it, but systemd still starts the members that it wants.
    */
-  private boolean hasRunningTriggeredUnit(Service service, UnitProperties unit, Task task)
-      throws InterruptedException {
-    return UnitMembers.isTriggerUnit(unitName(service))
-        && service.runs() != Service.Runs.EVERYWHERE
-        && members.findMembers(unit, task).values().stream()
-            .anyMatch(member -> !member.isDown() || member.hasJob() || member.hasProcesses());
+  private boolean hasRunningMember(Service service, UnitProperties unit, Task task)
+      throws QueryException, InterruptedException {
+    boolean isTrigger = UnitMembers.isTriggerUnit(unitName(service));
+    return service.runs() != Service.Runs.EVERYWHERE
+        && members.findUnlistedMembers(unit, task).values().stream()
+            .anyMatch(member ->
+                member.hasProcesses() || (isTrigger && (!member.isDown() || member.hasJob())));
   }
 
   /**
@@ -343,8 +361,13 @@ public final class SystemdDriver implements ServiceDriver {
   private void killUnitAndDependents(String unit) throws InterruptedException {
     killUnit(unit);
     Task task = new Task(0);
-    for (String member : members.findMembers(systemctl.show(unit, task).unit(), task).keySet()) {
-      killUnit(member);
+    try {
+      for (String member :
+          members.findMembers(systemctl.requireProperties(unit, task), task).keySet()) {
+        killUnit(member);
+      }
+    } catch (QueryException _) {
+      // The stop does not succeed without its own search for the members, and kills them itself.
     }
   }
 

@@ -1,6 +1,7 @@
 package dev.handoff.beacon.host.systemd;
 
 import dev.handoff.beacon.host.exec.Task;
+import dev.handoff.beacon.host.systemd.Systemctl.QueryException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -40,9 +41,26 @@ final class UnitMembers {
   /**
    * Returns the units that must stop with the given unit, by name and regardless of their state.
    * The given unit itself is not included.
+   *
+   * @throws QueryException if systemd does not answer
    */
   Map<String, UnitProperties> findMembers(UnitProperties parentUnit, Task task)
-      throws InterruptedException {
+      throws QueryException, InterruptedException {
+    return findMembers(parentUnit, true, task);
+  }
+
+  /**
+   * Like {@link #findMembers(UnitProperties, Task)}, but omits each unit that the spec lists, with
+   * its own members. Such a unit is inspected as a separate service, and may rightly be running.
+   */
+  Map<String, UnitProperties> findUnlistedMembers(UnitProperties parentUnit, Task task)
+      throws QueryException, InterruptedException {
+    return findMembers(parentUnit, false, task);
+  }
+
+  private Map<String, UnitProperties> findMembers(
+      UnitProperties parentUnit, boolean withListedParts, Task task)
+      throws QueryException, InterruptedException {
     Map<String, UnitProperties> members = new LinkedHashMap<>();
     Deque<UnitProperties> toVisit = new ArrayDeque<>(List.of(parentUnit));
     while (!toVisit.isEmpty()) {
@@ -53,11 +71,11 @@ final class UnitMembers {
         if (members.containsKey(name) || name.equals(parentUnit.property("Id"))) {
           continue;
         }
-        UnitProperties member = systemctl.show(name, task).unit();
+        UnitProperties member = systemctl.requireProperties(name, task);
         // Skip a triggered unit that is listed in the spec, because the beacon handles that unit as
-        // a separate service. Always include a PartOf= unit, because systemd stops it together with
-        // its parent in any case.
-        if (unit.parts().contains(name) || Collections.disjoint(member.names(), specUnits)) {
+        // a separate service. A stop includes every PartOf= unit, because systemd stops it together
+        // with its parent in any case.
+        if ((withListedParts && unit.parts().contains(name)) || !isListed(member)) {
           members.put(name, member);
           toVisit.add(member);
         }
@@ -66,8 +84,12 @@ final class UnitMembers {
     return members;
   }
 
+  private boolean isListed(UnitProperties unit) {
+    return !Collections.disjoint(unit.names(), specUnits);
+  }
+
   private List<String> findTriggeredUnits(UnitProperties unit, Task task)
-      throws InterruptedException {
+      throws QueryException, InterruptedException {
     String name = unit.property("Id");
     // A socket with Accept=yes starts one service instance for each connection. Find the instances
     // by name (NAME@NUMBER...), because the socket no longer lists them after a daemon-reload.

@@ -80,7 +80,10 @@ class SystemdDriverTest {
   @Test
   void rechecksAtTheSameMomentShareACall() throws Exception {
     SystemdDriver driver =
-        systemctl("echo >> " + folder + "/calls; shift 2; for u; do echo inactive; done");
+        systemctl(
+            "echo >> "
+                + folder
+                + "/calls; shift 4; for u; do printf 'ActiveState=inactive\\n\\n'; done; echo ActiveState=inactive");
     List<Callable<InspectionResult>> rechecks = new ArrayList<>();
     for (int i = 0; i < 20; i++) {
       Service unit = Plans.service("s" + i, new ServiceType.Systemd("u" + i));
@@ -134,12 +137,54 @@ class SystemdDriverTest {
         if kill -0 %1$d 2>/dev/null; then state=active; pid=%1$d; else state=failed; pid=0; fi
         case $1 in
           show) echo MainPID=$pid; echo ActiveState=$state;;
-          is-active) echo $state; test $state = active || exit 3;;
+
         esac
         """
             .formatted(main.pid());
     systemctl(script);
     return new SystemdDriver(folder.resolve("systemctl").toString(), units(), down);
+  }
+
+  @Test
+  void aMemberThatCannotBeQueriedIsNotTakenForStopped() throws Exception {
+    SystemdDriver driver =
+        systemctl(
+            """
+            case $1$4 in
+              showhttpd*) printf 'ActiveState=inactive\\nConsistsOf=part.service\\n';;
+              show*) echo Connection timed out; exit 1;;
+            esac
+            """);
+
+    assertEquals(
+        new InspectionResult.Unclear("systemctl show exited with 1: Connection timed out"),
+        driver.recheck(HTTPD, new Task(1)));
+    assertEquals(
+        TaskResult.Failed.of("systemctl show exited with 1: Connection timed out"),
+        driver.stop(HTTPD, new Task(2)));
+  }
+
+  @Test
+  void aStopThatLosesItsConnectionToSystemdWaitsAgain() throws Exception {
+    assertEquals(TaskResult.OK, interruptedOnce("deactivating").stop(HTTPD, new Task(1)));
+  }
+
+  @Test
+  void aStopFailsIfTheUnitStaysActive() throws Exception {
+    assertInstanceOf(TaskResult.Failed.class, interruptedOnce("active").stop(HTTPD, new Task(1)));
+  }
+
+  /** The first start or stop fails, and so does the query that follows it. */
+  private SystemdDriver interruptedOnce(String state) throws IOException {
+    return systemctl(
+        """
+        cd %s
+        case $1 in
+          show) [ -e refuses ] && rm refuses && exit 1; echo ActiveState=%s;;
+          *) [ -e interrupted ] || { touch interrupted refuses; exit 1; };;
+        esac
+        """
+            .formatted(folder, state));
   }
 
   @Test
