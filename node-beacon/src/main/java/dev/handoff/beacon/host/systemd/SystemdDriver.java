@@ -216,6 +216,12 @@ public final class SystemdDriver implements ServiceDriver {
     });
     try {
       TaskResult result = systemctl.run(job, unitName(service), "start");
+      while (result instanceof TaskResult.Failed
+          && !job.isKilled()
+          && isStillStarting(service, job)) {
+        Thread.sleep(UnitWatch.POLL_INTERVAL);
+        result = systemctl.run(job, unitName(service), "start");
+      }
       return job.isKilled() && !task.isKilled()
           ? TaskResult.Failed.of(
               "did not start within its start-timeout of %s, and systemd is stopping it"
@@ -227,7 +233,22 @@ public final class SystemdDriver implements ServiceDriver {
   }
 
   /**
-   * Restarts any failed socket, timer or path units that trigger the given unit. A socket unit
+   * Returns whether a unit's start is going on or has succeeded, although {@code systemctl start}
+   * has failed. That happens when systemd re-executes itself, as it does in its own upgrade. The
+   * failure flag reveals a start that has really failed, and that a socket has begun again.
+   */
+  private boolean isStillStarting(Service service, Task task) throws InterruptedException {
+    try {
+      UnitProperties unit = systemctl.requireProperties(unitName(service), task);
+      return (unit.isActivating() || unit.isActive() || (unit.isDown() && unit.hasJob()))
+          && !units.flags().hasFailed(unitName(service));
+    } catch (QueryException _) {
+      return false;
+    }
+  }
+
+  /**
+   * * Restarts any failed socket, timer or path units that trigger the given unit. A socket unit
    * fails when it cannot start its service, as happens on a backup node, but is needed again when
    * the node becomes the owner.
    */

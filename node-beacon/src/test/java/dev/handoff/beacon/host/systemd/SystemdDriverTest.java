@@ -164,6 +164,27 @@ class SystemdDriverTest {
         driver.stop(HTTPD, new Task(2)));
   }
 
+  @ParameterizedTest
+  @CsvSource({"activating, true", "active, true", "failed, false"})
+  void theUnitsStateDecidesIfAStartLosesItsConnectionToSystemd(String state, boolean started)
+      throws Exception {
+    SystemdDriver driver = interruptedOnce(state);
+
+    assertEquals(started, driver.start(HTTPD, new Task(1)) instanceof TaskResult.Ok);
+    driver.stop(HTTPD, new Task(2));
+  }
+
+  @Test
+  void aFailedStartThatASocketBeginsAgainIsAFailure() throws Exception {
+    Path flag = Files.createDirectories(folder.resolve("handoff/failed")).resolve("httpd.service");
+    SystemdDriver driver =
+        systemctl(
+            "case $1 in show) echo ActiveState=activating;; *) [ -e %1$s ] || { touch %1$s; exit 1; };; esac"
+                .formatted(flag));
+
+    assertEquals(TaskResult.Failed.of("exited with 1"), driver.start(HTTPD, new Task(1)));
+  }
+
   @Test
   void aStopThatLosesItsConnectionToSystemdWaitsAgain() throws Exception {
     assertEquals(TaskResult.OK, interruptedOnce("deactivating").stop(HTTPD, new Task(1)));
@@ -217,7 +238,8 @@ class SystemdDriverTest {
 
   @Test
   void reportsWhyStartFailed() throws Exception {
-    SystemdDriver driver = systemctl("echo Unit httpd.service not found. >&2; exit 5");
+    SystemdDriver driver =
+        systemctl("test $1 = show || { echo Unit httpd.service not found. >&2; exit 5; }");
 
     assertEquals(
         TaskResult.Failed.of("exited with 5: Unit httpd.service not found."),
