@@ -266,10 +266,10 @@ public final class SystemdDriver implements ServiceDriver {
     String unit = unitName(service);
     stopWatchingUnit(runningUnits.remove(service.name()));
     units.flags().blockStart(unit);
+    // Stop the unit even if this fails, as a reload does while /run is nearly full. If the
+    // drop-in's ordering then delays the stop, forceStopIfShuttingDown overrides it.
     String releaseError = updateDropInsAndReload(() -> units.releaseIfShuttingDown(unit));
-    if (releaseError != null) {
-      return TaskResult.Failed.of("cannot be given back to systemd: " + releaseError);
-    }
+
     // If the task is killed, kill the unit's processes instead of systemctl. This completes the
     // stop job, so systemctl returns too.
     task.onKill(() -> Task.runInBackground(() -> killUnitAndDependents(unit)));
@@ -278,7 +278,10 @@ public final class SystemdDriver implements ServiceDriver {
     try {
       TaskResult stopped = runStopJob(unit, task);
       cancelTimer.run();
-      return stopped instanceof TaskResult.Ok ? stopDependentUnits(service, task) : stopped;
+      stopped = stopped instanceof TaskResult.Ok ? stopDependentUnits(service, task) : stopped;
+      return stopped instanceof TaskResult.Ok && releaseError != null
+          ? new TaskResult.Ok("stopped, but its drop-in could not be updated: " + releaseError)
+          : stopped;
     } catch (QueryException e) {
       cancelTimer.run();
       return TaskResult.Failed.of(e.describe());

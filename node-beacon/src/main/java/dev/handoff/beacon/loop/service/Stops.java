@@ -49,7 +49,10 @@ final class Stops {
   }
 
   Phase onStopFinished(Phase.Stopping stopping, TaskResult outcome, long nowNanos, Outbox out) {
-    if (outcome instanceof TaskResult.Ok) {
+    if (outcome instanceof TaskResult.Ok(String warning)) {
+      if (!warning.isEmpty()) {
+        out.warn(definition.current().name() + ": " + warning);
+      }
       return transitionToStopped();
     }
     // Follow a failed stop with one kill. If the kill fails too, mark the service as stuck so that

@@ -291,6 +291,23 @@ class SystemdDriverTest {
         "daemon-reload\ndaemon-reload\nstop -- httpd\n", Files.readString(folder.resolve("calls")));
   }
 
+  @Test
+  void stopsTheUnitAndWarnsIfSystemdRefusesToReload() throws Exception {
+    SystemdDriver driver =
+        systemctl(
+            "case $1 in daemon-reload) echo No space; exit 1;; stop) touch "
+                + folder
+                + "/stopped;; esac");
+    driver.manageUnits(Map.of("httpd", ClusterUnits.Use.EXCLUSIVE));
+    driver.prepareForShutdown();
+
+    assertEquals(
+        new TaskResult.Ok(
+            "stopped, but its drop-in could not be updated: systemctl daemon-reload exited with 1: No space"),
+        driver.stop(HTTPD, new Task(1)));
+    assertTrue(Files.exists(folder.resolve("stopped")));
+  }
+
   private ClusterUnits units() throws IOException {
     Files.createDirectories(folder.resolve("systemd/system"));
     return new ClusterUnits(folder, Map.of("NOTIFY_SOCKET", "/run/systemd/notify"));
