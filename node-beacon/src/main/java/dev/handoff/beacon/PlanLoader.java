@@ -85,8 +85,8 @@ final class PlanLoader {
     forbiddenChanges.recordAcceptedPlan(plan);
     host.configure(plan);
     FloatingAddresses.configure(plan);
-    events.accept(new Event.PlanArrived(plan));
     Background.run(this::registerSystemdUnits);
+    events.accept(new Event.PlanArrived(plan));
   }
 
   /**

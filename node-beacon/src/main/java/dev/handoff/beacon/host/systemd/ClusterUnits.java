@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  * </ul>
  *
  * <p>During a system shutdown, this ordering would also delay the beacon's own request to stop the
- * unit, so an exiting beacon removes the drop-in first. A reboot removes all drop-ins. {@code
+ * unit, so an exiting beacon removes the ordering first. A reboot removes all drop-ins. {@code
  * handoff-block-units.service} then restores the start conditions from a saved list before other
  * units start.
  */
@@ -152,7 +152,9 @@ public final class ClusterUnits {
     if (shuttingDown || !underSystemd) {
       return false;
     }
-    unitsWithDropIns = new TreeMap<>(units);
+    Map<String, Use> byFullName = new TreeMap<>();
+    units.forEach((unit, use) -> byFullName.put(ServiceType.Systemd.fullName(unit), use));
+    unitsWithDropIns = byFullName;
     boolean changed =
         removeDropInsExcept(
             units.keySet().stream().map(this::dropInPath).collect(Collectors.toSet()));
@@ -192,10 +194,7 @@ public final class ClusterUnits {
     }
   }
 
-  /**
-   * Records that the beacon is shutting down. From now on, drop-ins are only removed and no longer
-   * written.
-   */
+  /** Records that the beacon is shutting down. From now on, drop-ins are only released. */
   synchronized void prepareForShutdown() {
     shuttingDown = true;
   }
@@ -205,11 +204,17 @@ public final class ClusterUnits {
   }
 
   /**
-   * Removes a unit's drop-in if the beacon is shutting down, which returns control of the unit to
-   * systemd. Returns whether systemd needs a reload.
+   * Removes a unit's drop-in if the beacon is shutting down, so that its ordering does not delay
+   * the stop. An exclusive unit keeps its start condition until the beacon exits, or a socket or
+   * timer would start it again. Returns whether systemd needs a reload.
    */
   synchronized boolean releaseIfShuttingDown(String unit) throws IOException {
-    return shuttingDown && underSystemd && Files.deleteIfExists(dropInPath(unit));
+    if (!shuttingDown || !underSystemd) {
+      return false;
+    }
+    return unitsWithDropIns.get(ServiceType.Systemd.fullName(unit)) == Use.EXCLUSIVE
+        ? writeIfChanged(dropInPath(unit), "[Unit]\n" + formatStartCondition(unit))
+        : Files.deleteIfExists(dropInPath(unit));
   }
 
   /**
@@ -249,13 +254,12 @@ public final class ClusterUnits {
       case NEEDED -> ORDERING_SETTINGS;
       case EVERYWHERE -> ORDERING_SETTINGS + CLUSTER_CONTROL_SETTINGS + service;
       case EXCLUSIVE ->
-          ORDERING_SETTINGS
-              + CLUSTER_CONTROL_SETTINGS
-              + "ConditionPathExists=!"
-              + flags.noStartFlagPath(unit)
-              + "\n"
-              + service;
+          ORDERING_SETTINGS + CLUSTER_CONTROL_SETTINGS + formatStartCondition(unit) + service;
     };
+  }
+
+  private String formatStartCondition(String unit) {
+    return "ConditionPathExists=!" + flags.noStartFlagPath(unit) + "\n";
   }
 
   private static boolean writeIfChanged(Path file, String text) throws IOException {

@@ -93,7 +93,7 @@ public final class SystemdDriver implements ServiceDriver {
   }
 
   /**
-   * Records that the beacon is shutting down. From now on, each unit's drop-in is removed before
+   * Records that the beacon is shutting down. From now on, each unit's drop-in is released before
    * the unit is stopped.
    */
   public void prepareForShutdown() {
@@ -111,7 +111,12 @@ public final class SystemdDriver implements ServiceDriver {
     return updateDropInsAndReload(units::releaseAllIfShuttingDown);
   }
 
-  private @Nullable String updateDropInsAndReload(DropInUpdate update) throws InterruptedException {
+  /**
+   * Applies an update, and reloads systemd if it has changed anything. Synchronized, so that a stop
+   * waits until systemd has loaded the start condition that keeps the unit stopped.
+   */
+  private synchronized @Nullable String updateDropInsAndReload(DropInUpdate update)
+      throws InterruptedException {
     try {
       if (!update.apply()) {
         return null;

@@ -119,7 +119,7 @@ class ClusterUnitsTest {
   }
 
   @Test
-  void releasesAUnitOnlyWhenTheBeaconIsAboutToLeave() throws Exception {
+  void keepsOnlyTheStartConditionWhileTheBeaconShutsDown() throws Exception {
     ClusterUnits units = unitsIn(run);
     units.syncDropIns(exclusive("a", "b", "c"));
 
@@ -127,7 +127,9 @@ class ClusterUnitsTest {
     units.prepareForShutdown();
 
     assertTrue(units.releaseIfShuttingDown("a"));
-    assertEquals(2, files().size());
+    assertEquals(
+        "[Unit]\nConditionPathExists=!" + run + "/handoff/no-start/a.service\n",
+        Files.readString(folder.resolve("a.service.d/zz-handoff-beacon.conf")));
     assertTrue(units.releaseAllIfShuttingDown());
     assertEquals(List.of(), files());
   }

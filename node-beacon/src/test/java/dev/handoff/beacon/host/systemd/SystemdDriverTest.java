@@ -16,6 +16,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -306,6 +307,21 @@ class SystemdDriverTest {
             "stopped, but its drop-in could not be updated: systemctl daemon-reload exited with 1: No space"),
         driver.stop(HTTPD, new Task(1)));
     assertTrue(Files.exists(folder.resolve("stopped")));
+  }
+
+  @Test
+  void aStopWaitsUntilSystemdHasLoadedTheDropIns() throws Exception {
+    Path calls = folder.resolve("calls");
+    SystemdDriver driver =
+        systemctl(
+            "case $1 in daemon-reload) : >%1$s; sleep 0.5; echo loaded >>%1$s;; stop) echo stop >>%1$s;; esac"
+                .formatted(calls));
+    Task.runInBackground(() -> driver.manageUnits(Map.of("httpd", ClusterUnits.Use.EXCLUSIVE)));
+    await().pollInterval(Duration.ofMillis(10)).until(() -> Files.exists(calls));
+
+    driver.stop(HTTPD, new Task(1));
+
+    assertEquals("loaded\nstop\n", Files.readString(calls));
   }
 
   private ClusterUnits units() throws IOException {
