@@ -66,9 +66,7 @@ public final class Host {
   private final BackupChecks backupChecks;
   private final SupervisedDriver supervisedDriver;
   private final CommandDriver commandDriver;
-  private final SystemdDriver systemd =
-      new SystemdDriver(
-          "systemctl", new ClusterUnits(Path.of("/run"), System.getenv()), this::onServiceDown);
+  private final SystemdDriver systemd;
   private final ExternalDriver externalDriver = new ExternalDriver();
   private final OcfDriver ocf;
   private final AddressDriver addressDriver;
@@ -94,6 +92,12 @@ public final class Host {
     this.backupChecks = new BackupChecks(commands);
     this.supervisedDriver = new SupervisedDriver(state, commands, this::onProcessExited);
     this.commandDriver = new CommandDriver(state, commands);
+    this.systemd =
+        new SystemdDriver(
+            "systemctl",
+            new ClusterUnits(Path.of("/run"), System.getenv()),
+            state.unitAliases(),
+            this::onServiceDown);
     this.ocf = new OcfDriver(state, config.allowed());
     this.localIps =
         new LocalIps(config.node(), config.networkInterface(), Transports.localAddresses(config));

@@ -298,21 +298,20 @@ public final class KillTimer {
   private List<String> formatKillTargets(List<Service> services, Set<String> specUnits) {
     List<String> targets = new ArrayList<>(services.stream().map(this::formatKillTarget).toList());
     if (services.stream().anyMatch(service -> service.kind() instanceof ServiceType.Systemd)) {
-      specUnits.forEach(unit -> targets.add("named:" + unit));
+      specUnits.forEach(unit -> targets.add("named:" + state.unitAliases().resolve(unit)));
     }
     return targets;
   }
 
   private String formatKillTarget(Service service) {
-    return service.kind() instanceof ServiceType.Systemd systemd
-        ? "unit:"
-            + ServiceType.Systemd.fullName(systemd.unit())
-            + "/"
-            + UnitFlags.fileName(systemd.unit())
-        : "mark:"
-            + state.processMark(service.name()).number()
-            + "/"
-            + state.pidFile(service.name()).getFileName();
+    if (service.kind() instanceof ServiceType.Systemd systemd) {
+      String unit = state.unitAliases().resolve(systemd.unit());
+      return "unit:" + ServiceType.Systemd.fullName(unit) + "/" + UnitFlags.fileName(unit);
+    }
+    return "mark:"
+        + state.processMark(service.name()).number()
+        + "/"
+        + state.pidFile(service.name()).getFileName();
   }
 
   private Timer startTimer() throws IOException {

@@ -45,6 +45,7 @@ import org.jspecify.annotations.Nullable;
  *       sends no heartbeat to announce that it is leaving, and removes the file. Used to replace
  *       only the beacon;
  *   <li>{@code exclusive-units}: the units that systemd must not start at boot;
+ *   <li>{@code unit-aliases}: see {@link UnitAliases};
  *   <li>{@code lease}, {@code lease-plan.json} and {@code failures.json}: see {@code KillTimer} and
  *       {@link FailureFile}. Under systemd they are in {@code /run/handoff};
  *   <li>{@code metrics.sock}: serves the running beacon's metrics;
@@ -58,6 +59,7 @@ public final class StateDirectory implements AutoCloseable {
 
   private final Path root;
   private final String identity;
+  private final UnitAliases unitAliases;
 
   /**
    * The channel that holds the directory's lock, or null if the directory was opened with {@link
@@ -75,6 +77,7 @@ public final class StateDirectory implements AutoCloseable {
     this.root = root;
     this.identity = identity;
     this.lockFile = lockFile;
+    this.unitAliases = new UnitAliases(root.resolve("unit-aliases"), lockFile != null);
   }
 
   /**
@@ -208,6 +211,10 @@ public final class StateDirectory implements AutoCloseable {
 
   public Path root() {
     return root;
+  }
+
+  public UnitAliases unitAliases() {
+    return unitAliases;
   }
 
   public Path logFile(String service) {

@@ -3,6 +3,7 @@ package dev.handoff.beacon.host.systemd;
 import dev.handoff.beacon.host.driver.Advice;
 import dev.handoff.beacon.host.driver.ServiceDriver;
 import dev.handoff.beacon.host.exec.Task;
+import dev.handoff.beacon.host.state.UnitAliases;
 import dev.handoff.beacon.host.systemd.Systemctl.QueryException;
 import dev.handoff.beacon.loop.message.InspectionResult;
 import dev.handoff.beacon.loop.message.TaskResult;
@@ -19,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
@@ -42,22 +44,32 @@ public final class SystemdDriver implements ServiceDriver {
 
   private final Systemctl systemctl;
   private final ClusterUnits units;
+  private final UnitAliases aliases;
   private final UnitMembers members;
   private final LongConsumer onUnitDown;
   private final Map<String, RunningUnit> runningUnits = new ConcurrentHashMap<>();
 
+  /** Orders the registrations of units, so that an older one cannot overwrite a newer one. */
+  private final Object registrationLock = new Object();
+
+  /** How the plan uses its units, by their names in the spec, or null before the first plan. */
+  private volatile @Nullable Map<String, ClusterUnits.Use> managedUnits;
+
   /**
-   * Creates a driver that watches running units.
+   * * Creates a driver that watches running units.
    *
    * @param systemctl the name or path of the {@code systemctl} executable
    * @param units writes the drop-ins of the managed units
+   * @param aliases remembers the units behind the aliases in the spec
    * @param onUnitDown called when a unit stops unexpectedly, with the number of the task that
    *     started the unit or found it running
    */
-  public SystemdDriver(String systemctl, ClusterUnits units, LongConsumer onUnitDown) {
+  public SystemdDriver(
+      String systemctl, ClusterUnits units, UnitAliases aliases, LongConsumer onUnitDown) {
     this.systemctl = new Systemctl(systemctl);
     this.units = units;
-    this.members = new UnitMembers(this.systemctl);
+    this.aliases = aliases;
+    this.members = new UnitMembers(this.systemctl, aliases);
     this.onUnitDown = onUnitDown;
   }
 
@@ -75,13 +87,27 @@ public final class SystemdDriver implements ServiceDriver {
    */
   public @Nullable String manageUnits(Map<String, ClusterUnits.Use> uses)
       throws InterruptedException {
-    String failure = updateDropInsAndReload(() -> units.syncDropIns(uses));
-    try {
-      units.saveExclusiveUnitsForBoot(uses);
-    } catch (IOException e) {
-      return "the list for the next boot cannot be written: " + e.getMessage();
+    managedUnits = Map.copyOf(uses);
+    return registerUnits();
+  }
+
+  /** Writes the drop-ins and the list for the next boot under the units' real names. */
+  private @Nullable String registerUnits() throws InterruptedException {
+    synchronized (registrationLock) {
+      Map<String, ClusterUnits.Use> managed = managedUnits;
+      if (managed == null) {
+        return null;
+      }
+      Map<String, ClusterUnits.Use> uses = new TreeMap<>();
+      managed.forEach((name, use) -> uses.put(aliases.resolve(name), use));
+      String failure = updateDropInsAndReload(() -> units.syncDropIns(uses));
+      try {
+        units.saveExclusiveUnitsForBoot(uses);
+      } catch (IOException e) {
+        return "the list for the next boot cannot be written: " + e.getMessage();
+      }
+      return failure;
     }
-    return failure;
   }
 
   /**
@@ -141,17 +167,18 @@ public final class SystemdDriver implements ServiceDriver {
 
   @Override
   public InspectionResult inspect(Service service, Task task) throws InterruptedException {
-    return inspect(service, systemctl.show(unitName(service), task), task);
+    return inspect(service, systemctl.show(nameInSpec(service), task), task);
   }
 
   @Override
   public InspectionResult recheck(Service service, Task task) throws InterruptedException {
     restoreDropIns();
-    return inspect(service, systemctl.showInBatch(unitName(service), task), task);
+    return inspect(service, systemctl.showInBatch(nameInSpec(service), task), task);
   }
 
-  private InspectionResult inspect(Service service, Systemctl.ShowResult showResult, Task task)
+  private InspectionResult inspect(Service service, Systemctl.ShowResult named, Task task)
       throws InterruptedException {
+    Systemctl.ShowResult showResult = resolveAlias(service, named, task);
     if (showResult.error() != null) {
       return new InspectionResult.Unclear(showResult.error());
     }
@@ -172,6 +199,31 @@ public final class SystemdDriver implements ServiceDriver {
     }
     units.flags().blockStartUnlessRunning(unitName(service));
     return InspectionResult.IsStopped.withoutFindings();
+  }
+
+  /**
+   * Records which unit the name in the spec stands for, and returns the state of that unit. The
+   * unit that is already known stays the service's unit if its alias is gone. If the alias now
+   * names another unit, the known one stays until it has stopped.
+   *
+   * @param named what systemd has answered for the name in the spec
+   */
+  private Systemctl.ShowResult resolveAlias(Service service, Systemctl.ShowResult named, Task task)
+      throws InterruptedException {
+    String id = named.unit().property("Id");
+    String known = ServiceType.Systemd.fullName(unitName(service));
+    if (id.isEmpty() || id.equals(known)) {
+      return named;
+    }
+    Systemctl.ShowResult former = systemctl.show(known, task);
+    boolean isAnotherUnit = !former.unit().property("Id").equals(id);
+    if (named.unit().property("LoadState").equals("not-found")
+        || (isAnotherUnit && !former.unit().isDown())) {
+      return former;
+    }
+    aliases.record(nameInSpec(service), id);
+    Task.runInBackground(this::registerUnits);
+    return named;
   }
 
   @Override
@@ -539,7 +591,7 @@ public final class SystemdDriver implements ServiceDriver {
       throws IOException, InterruptedException {
     Set<Long> inodes = new HashSet<>();
     for (String name : unitNames) {
-      UnitProperties parentUnit = systemctl.show(name, task).unit();
+      UnitProperties parentUnit = systemctl.show(aliases.resolve(name), task).unit();
       inodes.addAll(UnitSockets.socketInodes(parentUnit));
       for (String part : parentUnit.parts()) {
         inodes.addAll(UnitSockets.socketInodes(systemctl.show(part, task).unit()));
@@ -550,8 +602,9 @@ public final class SystemdDriver implements ServiceDriver {
 
   @Override
   public List<Advice> checkSetup(Service service, Task task) throws InterruptedException {
+    Systemctl.ShowResult named = systemctl.show(nameInSpec(service), task);
     return UnitAdvice.checkSettings(
-        service, unitName(service), systemctl.show(unitName(service), task).unit());
+        service, nameInSpec(service), resolveAlias(service, named, task).unit());
   }
 
   private boolean isPlannedRestart(Service service, UnitProperties unit) {
@@ -606,7 +659,12 @@ public final class SystemdDriver implements ServiceDriver {
     }
   }
 
-  private static String unitName(Service service) {
+  /** Returns the name of the service's unit. An alias is resolved once it has been inspected. */
+  private String unitName(Service service) {
+    return aliases.resolve(nameInSpec(service));
+  }
+
+  private static String nameInSpec(Service service) {
     return ((ServiceType.Systemd) service.kind()).unit();
   }
 }

@@ -3,6 +3,7 @@ package dev.handoff.beacon.host.systemd;
 import dev.handoff.beacon.host.driver.Advice;
 import dev.handoff.events.spec.Monitor;
 import dev.handoff.events.spec.Service;
+import dev.handoff.events.spec.ServiceType;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -18,6 +19,12 @@ final class UnitAdvice {
           Advice.failure("unit is %s: see 'systemctl status %s'".formatted(loadState, unitName)));
     }
     List<String> warnings = new ArrayList<>();
+    String id = unit.property("Id");
+    boolean isAlias = !id.isEmpty() && !id.equals(ServiceType.Systemd.fullName(unitName));
+    if (isAlias) {
+      warnings.add(
+          "%s is only an alias, which can disappear: name %s in the spec".formatted(unitName, id));
+    }
     String noProcessWarning = undetectableCrashWarning(service, unit);
     if (!noProcessWarning.isEmpty()) {
       warnings.add(noProcessWarning);
@@ -41,7 +48,8 @@ final class UnitAdvice {
             "%s can start it while the cluster does not manage it: disable that if it is not needed"
                 .formatted(trigger));
       }
-      if (unit.property("UnitFileState").startsWith("enabled")) {
+      // Do not advise disabling the unit behind an alias, because that deletes the alias.
+      if (!isAlias && unit.property("UnitFileState").startsWith("enabled")) {
         warnings.add("unit is enabled at boot: run 'systemctl disable %s'".formatted(unitName));
       }
     }

@@ -1,10 +1,10 @@
 package dev.handoff.beacon.host.systemd;
 
 import dev.handoff.beacon.host.exec.Task;
+import dev.handoff.beacon.host.state.UnitAliases;
 import dev.handoff.beacon.host.systemd.Systemctl.QueryException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -19,10 +19,12 @@ import java.util.Set;
 final class UnitMembers {
 
   private final Systemctl systemctl;
+  private final UnitAliases aliases;
   private volatile Set<String> specUnits = Set.of();
 
-  UnitMembers(Systemctl systemctl) {
+  UnitMembers(Systemctl systemctl, UnitAliases aliases) {
     this.systemctl = systemctl;
+    this.aliases = aliases;
   }
 
   /**
@@ -85,7 +87,7 @@ final class UnitMembers {
   }
 
   private boolean isListed(UnitProperties unit) {
-    return !Collections.disjoint(unit.names(), specUnits);
+    return specUnits.stream().map(aliases::resolve).anyMatch(unit.names()::contains);
   }
 
   private List<String> findTriggeredUnits(UnitProperties unit, Task task)

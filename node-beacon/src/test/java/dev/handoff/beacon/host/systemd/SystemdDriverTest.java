@@ -2,12 +2,14 @@ package dev.handoff.beacon.host.systemd;
 
 import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.handoff.beacon.Plans;
 import dev.handoff.beacon.host.exec.Task;
+import dev.handoff.beacon.host.state.UnitAliases;
 import dev.handoff.beacon.loop.message.InspectionResult;
 import dev.handoff.beacon.loop.message.TaskResult;
 import dev.handoff.events.spec.Service;
@@ -143,7 +145,7 @@ class SystemdDriverTest {
         """
             .formatted(main.pid());
     systemctl(script);
-    return new SystemdDriver(folder.resolve("systemctl").toString(), units(), down);
+    return new SystemdDriver(folder.resolve("systemctl").toString(), units(), aliases(), down);
   }
 
   @Test
@@ -221,7 +223,7 @@ class SystemdDriverTest {
 
   @Test
   void missingSystemctlIsUnknown() throws Exception {
-    SystemdDriver driver = new SystemdDriver("/no/such/systemctl", units(), task -> {});
+    SystemdDriver driver = new SystemdDriver("/no/such/systemctl", units(), aliases(), task -> {});
 
     assertInstanceOf(TaskResult.Unknown.class, driver.check(HTTPD, new Task(1)));
   }
@@ -324,6 +326,38 @@ class SystemdDriverTest {
     assertEquals("loaded\nstop\n", Files.readString(calls));
   }
 
+  @Test
+  void followsAnAliasToAnotherUnitOnlyOnceTheFormerHasStopped() throws Exception {
+    SystemdDriver driver =
+        systemctl(
+            """
+            cd %s
+            case $4 in httpd) id=$(cat alias);; *) id=$4;; esac
+            case $1 in
+              show) echo Id=$id; [ -e "$id" ] && echo ActiveState=active || echo ActiveState=inactive;;
+              start) touch $3;;
+              stop) rm $3;;
+            esac
+            """
+                .formatted(folder));
+    Files.writeString(folder.resolve("alias"), "old.service");
+    driver.inspect(HTTPD, new Task(1));
+    driver.start(HTTPD, new Task(2));
+    Files.writeString(folder.resolve("alias"), "new.service");
+
+    assertInstanceOf(InspectionResult.Runs.class, driver.inspect(HTTPD, new Task(3)));
+    driver.stop(HTTPD, new Task(4));
+    driver.inspect(HTTPD, new Task(5));
+    driver.start(HTTPD, new Task(6));
+
+    assertFalse(Files.exists(folder.resolve("old.service")));
+    assertTrue(Files.exists(folder.resolve("new.service")));
+  }
+
+  private UnitAliases aliases() {
+    return new UnitAliases(folder.resolve("aliases"), false);
+  }
+
   private ClusterUnits units() throws IOException {
     Files.createDirectories(folder.resolve("systemd/system"));
     return new ClusterUnits(folder, Map.of("NOTIFY_SOCKET", "/run/systemd/notify"));
@@ -333,6 +367,6 @@ class SystemdDriverTest {
     Path file = folder.resolve("systemctl");
     Files.writeString(file, "#!/bin/sh\n" + script + "\n");
     Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rwx------"));
-    return new SystemdDriver(file.toString(), units(), task -> {});
+    return new SystemdDriver(file.toString(), units(), aliases(), task -> {});
   }
 }
