@@ -158,6 +158,11 @@ final class Runbook {
       2. Do not restart the beacon on any node while this alert is open. A restart can end failsafe mode and cause a failover.
       3. The alert ends with the node's next heartbeat. To see why heartbeats are not arriving, run this on NODE:
           sudo handoff-beacon wait
+      # cannot-stop
+      1. Read the reason under 'Why' in the email. Log in to NODE, and end the service yourself or repair its stop action.
+      2. The beacon tries again within seconds, and then stops the rest of the group. To confirm your fix:
+          handoff status
+      3. If the service cannot be ended, reboot NODE.
       # fence-refused
       Warning: Remove a node from the spec only if you know that its machine is off. Handoff does not verify this before it starts the service on another node. If the machine is still running, the service will run on both nodes.
       1. Stop the instance of NODE yourself in the cloud console. If it cannot be stopped, as with a one-time spot instance, terminate it.

@@ -138,10 +138,11 @@ record WarningDelay(ClusterRecord record, ClusterLiveness liveness, Instant now)
         || record.isIdleWhileJoiningOrLeaving(node)
         || record.warnings().stream()
             .map(ActiveWarning::warning)
-            // Ignore cannot-restart, flapping and a probe that cannot run (which belongs to no
-            // group), because a node with these warnings may still be able to take over.
+            // Ignore cannot-restart, cannot-stop, flapping and a probe that cannot run (which
+            // belongs to no group), because a node with these warnings may still take over.
             .filter(other -> other.kind() != WarningKind.CHECK_UNAVAILABLE || other.group() != null)
             .filter(other -> other.kind() != WarningKind.CANNOT_RESTART)
+            .filter(other -> other.kind() != WarningKind.CANNOT_STOP)
             .filter(other -> other.kind() != WarningKind.FLAPPING)
             .anyMatch(other -> node.equals(other.node()))) {
       return true;

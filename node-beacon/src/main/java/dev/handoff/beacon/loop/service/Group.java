@@ -164,8 +164,10 @@ public final class Group {
         if (areAllExclusiveServicesDown()) {
           yield Progress.BACKUP;
         }
+        // Keep reporting a failed stop during its retries, so that the warning about it lasts.
         boolean stuck =
-            isAnyExclusiveServiceStuck() || (isBlockedByFailure() && target() == TargetState.DOWN);
+            members.stream().anyMatch(m -> !m.runsEverywhere() && m.hasFailedToStop())
+                || (isBlockedByFailure() && target() == TargetState.DOWN);
         yield stuck ? Progress.STOP_FAILED : Progress.STOPPING;
       }
     };

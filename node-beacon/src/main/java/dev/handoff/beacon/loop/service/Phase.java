@@ -269,8 +269,10 @@ sealed interface Phase {
    *
    * @param failure why the graceful stop failed and was followed by a kill, or null while the
    *     graceful stop is still running
+   * @param isRetry whether the previous stop has failed and left the service {@link Stuck}
    */
-  record Stopping(long task, long deadlineNanos, @Nullable String failure) implements Timed {
+  record Stopping(long task, long deadlineNanos, @Nullable String failure, boolean isRetry)
+      implements Timed {
     @Override
     public Duration timeout(Service spec) {
       return failure != null ? KILL_TIMEOUT : spec.stopTimeout();
@@ -283,7 +285,7 @@ sealed interface Phase {
      */
     @Override
     public Stopping withPauseExcluded(Pause pause, Service spec) {
-      return new Stopping(task, Nanos.after(deadlineNanos, pause.atLeastNanos()), failure);
+      return new Stopping(task, Nanos.after(deadlineNanos, pause.atLeastNanos()), failure, isRetry);
     }
   }
 

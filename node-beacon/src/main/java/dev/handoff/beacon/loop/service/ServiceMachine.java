@@ -125,6 +125,11 @@ public final class ServiceMachine {
     return phase instanceof Phase.Stuck;
   }
 
+  /** Returns whether the service's last stop has failed, also while that stop is being retried. */
+  boolean hasFailedToStop() {
+    return isStuck() || (phase instanceof Phase.Stopping p && p.isRetry());
+  }
+
   public boolean isRunning() {
     return phase instanceof Phase.Running;
   }
@@ -282,7 +287,7 @@ public final class ServiceMachine {
             out.add(new Action.Abandon(p.task()));
             yield stops.stopService(nowNanos, out);
           }
-          case Phase.Stuck p -> nowNanos >= p.retryAtNanos() ? stops.stopService(nowNanos, out) : p;
+          case Phase.Stuck p -> nowNanos >= p.retryAtNanos() ? stops.retryStop(nowNanos, out) : p;
           case Phase.Unhealthy _, Phase.Broken _, Phase.InTransition _, Phase.Unresponsive _ ->
               stops.stopService(nowNanos, out);
           case Phase.Verifying _, Phase.Running _, Phase.Removed _ -> {

@@ -40,12 +40,22 @@ final class Stops {
   }
 
   Phase stopService(boolean delaysAddressRemoval, long nowNanos, Outbox out) {
+    return runStopAction(delaysAddressRemoval, false, nowNanos, out);
+  }
+
+  /** Stops a service again whose previous stop has failed. */
+  Phase retryStop(long nowNanos, Outbox out) {
+    return runStopAction(false, true, nowNanos, out);
+  }
+
+  private Phase runStopAction(
+      boolean delaysAddressRemoval, boolean isRetry, long nowNanos, Outbox out) {
     Service spec = definition.current();
     recheck.cancel(out);
     health.monitors().stopMonitoring(out);
     long task = out.nextTask();
     out.add(new Action.Stop(task, spec, delaysAddressRemoval));
-    return new Phase.Stopping(task, Nanos.after(nowNanos, spec.stopTimeout()), null);
+    return new Phase.Stopping(task, Nanos.after(nowNanos, spec.stopTimeout()), null, isRetry);
   }
 
   Phase onStopFinished(Phase.Stopping stopping, TaskResult outcome, long nowNanos, Outbox out) {
@@ -92,7 +102,8 @@ final class Stops {
 
   private Phase escalateToKill(Phase.Stopping stopping, String failure, long nowNanos, Outbox out) {
     out.add(new Action.Kill(stopping.task(), definition.current()));
-    return new Phase.Stopping(stopping.task(), Nanos.after(nowNanos, Phase.KILL_TIMEOUT), failure);
+    return new Phase.Stopping(
+        stopping.task(), Nanos.after(nowNanos, Phase.KILL_TIMEOUT), failure, stopping.isRetry());
   }
 
   private Phase transitionToStuck(String detail, long nowNanos) {
