@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.handoff.beacon.Plans;
 import dev.handoff.beacon.host.exec.AllowedCommands;
+import dev.handoff.beacon.host.exec.ProcessStat;
 import dev.handoff.beacon.host.exec.ProcessTree;
 import dev.handoff.beacon.host.exec.ServiceLog;
 import dev.handoff.beacon.host.exec.SupervisedPid;
@@ -22,6 +23,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicReference;
@@ -71,6 +73,19 @@ class SupervisedDriverTest {
     start(service);
 
     assertInstanceOf(InspectionResult.Runs.class, driver.recheck(service, new Task(3)));
+  }
+
+  @Test
+  @LinuxOnly
+  void anInspectionReportsTheTimeSinceTheProcessWasStarted() throws Exception {
+    Service service = sh("exec sleep 1000");
+    long beforeNanos = System.nanoTime();
+    start(service);
+
+    var runs = assertInstanceOf(InspectionResult.Runs.class, driver.inspect(service, new Task(2)));
+
+    Duration limit = Duration.ofNanos(System.nanoTime() - beforeNanos).plus(ProcessStat.TICK);
+    assertTrue(runs.age() != null && runs.age().compareTo(limit) <= 0, runs::toString);
   }
 
   @Test

@@ -68,6 +68,15 @@ class SystemdDriverTest {
   }
 
   @Test
+  void theAgeOfAUnitCountsFromTheBeginningOfItsStart() {
+    var unit =
+        UnitProperties.parse(
+            "InactiveExitTimestampMonotonic=2000000|ActiveEnterTimestampMonotonic=5000000");
+
+    assertEquals(Duration.ofSeconds(7), unit.age(Duration.ofSeconds(9).toNanos()));
+  }
+
+  @Test
   void reportsHowLastRunEnded() throws Exception {
     SystemdDriver driver =
         systemctl(
