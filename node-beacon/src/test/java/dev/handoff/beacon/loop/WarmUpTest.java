@@ -52,6 +52,16 @@ class WarmUpTest {
   }
 
   @Test
+  void itIsReportedAsRunningUntilACheckHasFailed() {
+    LoopHarness world = found(ofSeconds(2), DB);
+    world.service("db").monitorDelay = Duration.ofMillis(1900);
+
+    world.run(Duration.ofMillis(1500));
+
+    assertEquals(State.RUNNING, world.report("db").state());
+  }
+
+  @Test
   void itsFirstAnswerIsReportedAtOnce() {
     LoopHarness world = found(ofSeconds(2), DB);
     world.run(ofSeconds(2));

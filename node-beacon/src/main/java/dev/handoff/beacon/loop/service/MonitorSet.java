@@ -121,10 +121,20 @@ public final class MonitorSet {
     monitorStates.forEach(state -> state.awaitsFirstPass = true);
   }
 
-  /** Returns whether a monitor still waits for a service that was found running to warm up. */
+  /** Returns whether a service that was found running may still be starting. */
+  boolean mayBeWarmingUp() {
+    return monitorStates.stream()
+        .anyMatch(state -> state.awaitsFirstPass && !state.isInStartDelay());
+  }
+
+  /**
+   * Returns whether a check has shown that a service that was found running is still starting.
+   * Without that evidence the service is reported as running, because the controller adopts a group
+   * where it finds its services running.
+   */
   boolean isWarmingUp() {
     for (MonitorState state : monitorStates) {
-      if (state.awaitsFirstPass && !state.isInStartDelay()) {
+      if (state.awaitsFirstPass && state.wasExcused) {
         return true;
       }
     }
@@ -133,7 +143,7 @@ public final class MonitorSet {
 
   /** Replaces the monitors of a running service. The new ones get the rest of a warm-up. */
   void replaceMonitors(List<Monitor> monitors, long nowNanos, Outbox out) {
-    boolean wasWarmingUp = isWarmingUp();
+    boolean wasWarmingUp = mayBeWarmingUp();
     stopMonitoring(out);
     startMonitoring(monitors, nowNanos);
     if (wasWarmingUp) {
@@ -406,6 +416,7 @@ public final class MonitorSet {
     }
     state.isRetryAfterPause = false;
     if (outcome instanceof TaskResult.Failed && isExcusedByWarmUp(state, nowNanos)) {
+      state.wasExcused = true;
       state.nextRunNanos = Nanos.after(nowNanos, VERIFYING_INTERVAL);
       return null;
     }
@@ -504,6 +515,9 @@ public final class MonitorSet {
 
     /** Whether the service may be warming up, and this monitor has had no result that counts. */
     boolean awaitsFirstPass;
+
+    /** Whether a run has failed during the warm-up. */
+    boolean wasExcused;
 
     /** Whether the monitor must run again as soon as the current run ends. */
     boolean rerunRequested;

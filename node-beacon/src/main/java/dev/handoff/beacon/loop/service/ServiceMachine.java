@@ -136,7 +136,7 @@ public final class ServiceMachine {
 
   /** Returns whether the service has finished its start, so that its dependents may start. */
   boolean hasStarted() {
-    return isRunning() && !health.monitors().isWarmingUp();
+    return isRunning() && !health.monitors().mayBeWarmingUp();
   }
 
   /**
