@@ -368,8 +368,8 @@ beacon/loop/service/Group:
     was: "yield stuck ? Progress.STOP_FAILED : Progress.STOPPING;"
     becomes: "yield stuck ? Progress.STOP_FAILED : Progress.BACKUP;"
   - name: hides that a service does not stop
-    was: "boolean stuck =\n            isAnyExclusiveServiceStuck() || (isBlockedByFailure() && target() == TargetState.DOWN);"
-    becomes: "boolean stuck = false;"
+    was: "yield stuck ? Progress.STOP_FAILED : Progress.STOPPING;"
+    becomes: "yield Progress.STOPPING;"
   - name: stops a service before those that need it are down
     was: "return areDependentsDown(memberIndex) && !isNeededByUnmanagedService(memberIndex);"
     becomes: "return !isNeededByUnmanagedService(memberIndex);"
