@@ -75,15 +75,16 @@ public final class CommandDriver implements ServiceDriver {
    *
    * <p>Any failure of the monitor is then enough, because many scripts fail to stop a server that
    * has crashed. Only if the stop command was killed must the monitor report "not running", because
-   * a server whose shutdown hangs fails its monitor too.
+   * a server whose shutdown hangs fails its monitor too. That holds even if the command exits with
+   * 0, as a script may when its child is killed before it.
    */
   @Override
   public TaskResult stop(Service service, Task task) throws InterruptedException {
     TaskResult outcome = toTaskResult(commands.run(commandSpecOf(service).stop(), task));
-    if (outcome instanceof TaskResult.Ok) {
+    boolean stopWasKilled = task.isKilled();
+    if (outcome instanceof TaskResult.Ok && !stopWasKilled) {
       return outcome;
     }
-    boolean stopWasKilled = task.isKilled();
     boolean isStopped =
         Task.runWithTimeout(
             service.stopTimeout(),
@@ -92,7 +93,10 @@ public final class CommandDriver implements ServiceDriver {
                         instanceof Result.Exited monitor
                     && (monitor.code() == NOT_RUNNING
                         || (monitor.code() != 0 && !stopWasKilled && !check.isKilled())));
-    return isStopped ? TaskResult.OK : outcome;
+    if (isStopped) {
+      return TaskResult.OK;
+    }
+    return outcome instanceof TaskResult.Ok ? TaskResult.Failed.of("was killed") : outcome;
   }
 
   @Override

@@ -137,7 +137,9 @@ public final class OcfDriver implements ServiceDriver {
     boolean neverRan = notInstalledServices.remove(service.name());
     Duration timeout = service.stopTimeout();
     AgentResult agentResult = runAgentAction(service, "stop", Duration.ZERO, timeout, task);
-    if (agentResult.isSuccess() || agentResult.exit() == OcfExit.NOT_RUNNING) {
+    boolean reportsStop = agentResult.isSuccess() || agentResult.exit() == OcfExit.NOT_RUNNING;
+    // Distrust an action that was killed, because a script may exit with 0 if its child dies first.
+    if (reportsStop && !task.isKilled()) {
       return TaskResult.OK;
     }
     AgentResult monitorResult =
@@ -146,7 +148,9 @@ public final class OcfDriver implements ServiceDriver {
     boolean isStopped =
         monitorResult.exit() == OcfExit.NOT_RUNNING
             || (neverRan && monitorResult.exit() == OcfExit.NOT_INSTALLED);
-    return isStopped ? TaskResult.OK : TaskResult.Failed.of(agentResult.message());
+    return isStopped
+        ? TaskResult.OK
+        : TaskResult.Failed.of(reportsStop ? "was killed" : agentResult.message());
   }
 
   @Override

@@ -111,6 +111,14 @@ class CommandDriverTest {
   }
 
   @Test
+  void aKilledStopThatExitsWithZeroProvesNothing() throws Exception {
+    LateKill kill = new LateKill(folder);
+    Service service = commands("true", kill.stopScript(), "exit 1");
+
+    assertInstanceOf(TaskResult.Failed.class, kill.run(task -> driver.stop(service, task)));
+  }
+
+  @Test
   @Timeout(60)
   void aMonitorThatHangsAfterAFailedStopIsKilledAndProvesNothing() throws Exception {
     assertEquals(

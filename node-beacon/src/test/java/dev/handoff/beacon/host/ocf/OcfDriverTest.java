@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.handoff.beacon.Plans;
 import dev.handoff.beacon.config.Allowed;
 import dev.handoff.beacon.config.Allowed.Names;
+import dev.handoff.beacon.host.driver.LateKill;
 import dev.handoff.beacon.host.exec.Task;
 import dev.handoff.beacon.host.state.StateDirectory;
 import dev.handoff.beacon.loop.message.InspectionResult;
@@ -199,6 +200,16 @@ class OcfDriverTest {
     exits("monitor", 7);
 
     assertEquals(TaskResult.OK, driver.stop(service(), new Task(1)));
+  }
+
+  @Test
+  void aKilledStopThatExitsWithZeroProvesNothing() throws Exception {
+    LateKill kill = new LateKill(folder);
+    Files.writeString(
+        folder.resolve("ocf/resource.d/test/agent"),
+        "#!/bin/sh\n[ $1 = stop ] || exit 1\n" + kill.stopScript());
+
+    assertInstanceOf(TaskResult.Failed.class, kill.run(task -> driver.stop(service(), task)));
   }
 
   @Test
