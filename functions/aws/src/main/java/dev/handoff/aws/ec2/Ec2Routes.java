@@ -148,7 +148,7 @@ final class Ec2Routes implements RouteKind {
 
   @Override
   public ChangeResult moveToGateway(
-      Route route, String gateway, BooleanSupplier isEvaluationCurrent) {
+      ClusterSpec spec, Route route, String gateway, BooleanSupplier isEvaluationCurrent) {
     return ChangeResult.applyToEachTable(
         route.tables(),
         tableId -> setRouteTargetInTable(tableId, null, route, gateway, isEvaluationCurrent));

@@ -142,7 +142,7 @@ public final class CloudAddresses implements Addresses {
         isCurrent,
         route -> {
           String gateway = Objects.requireNonNull(route.fallback());
-          ChangeResult result = routeCalls.moveToGateway(route, gateway, isCurrent);
+          ChangeResult result = routeCalls.moveToGateway(spec, route, gateway, isCurrent);
           return routes.determineMoveOutcome(spec, route, result, new Place.AtFallback(gateway));
         });
   }

@@ -1,6 +1,7 @@
 package dev.handoff.dispatch.address;
 
 import dev.handoff.events.spec.Address;
+import dev.handoff.events.spec.ClusterSpec;
 import java.util.function.BooleanSupplier;
 
 /**
@@ -14,5 +15,6 @@ public interface RouteKind extends AddressKind<Address.Route> {
    * @param isCurrent checked before each mutating call; returns false once a newer evaluation has
    *     taken over
    */
-  ChangeResult moveToGateway(Address.Route route, String gateway, BooleanSupplier isCurrent);
+  ChangeResult moveToGateway(
+      ClusterSpec spec, Address.Route route, String gateway, BooleanSupplier isCurrent);
 }

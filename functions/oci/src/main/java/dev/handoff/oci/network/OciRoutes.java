@@ -10,17 +10,26 @@ import dev.handoff.dispatch.address.AddressKind;
 import dev.handoff.dispatch.address.ChangeResult;
 import dev.handoff.dispatch.address.NextHop;
 import dev.handoff.dispatch.address.RouteKind;
+import dev.handoff.events.spec.Address;
 import dev.handoff.events.spec.Address.Route;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.oci.attempt.OciResult;
 import dev.handoff.oci.attempt.RetryPolicy;
 import dev.handoff.oci.attempt.RetryScope;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.SequencedMap;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Points routes to the primary private IP of a VNIC. Updates all tables of a route in parallel,
@@ -107,18 +116,24 @@ final class OciRoutes extends OciAddressKind<Route> implements RouteKind {
         table -> {
           RetryScope tableScope = scope.newChildScope();
           return tableScope.toChangeResult(
-              setRouteTargetInTable(table, route, privateIp, tableScope));
+              moveInTable(spec, table, route, _ -> privateIp, tableScope));
         });
   }
 
   @Override
   public ChangeResult moveToGateway(
-      Route route, String gateway, BooleanSupplier isEvaluationCurrent) {
+      ClusterSpec spec, Route route, String gateway, BooleanSupplier isEvaluationCurrent) {
     return ChangeResult.applyToEachTable(
         route.tables(),
         table -> {
           RetryScope scope = retries.newChangeScope(isEvaluationCurrent);
-          return scope.toChangeResult(setRouteTargetInTable(table, route, gateway, scope));
+          return scope.toChangeResult(
+              moveInTable(
+                  spec,
+                  table,
+                  route,
+                  each -> each.equals(route) ? gateway : each.fallback(),
+                  scope));
         });
   }
 
@@ -137,8 +152,103 @@ final class OciRoutes extends OciAddressKind<Route> implements RouteKind {
         : new OciResult.Done<>(to.networkInterface());
   }
 
-  private OciResult<List<RouteRule>> setRouteTargetInTable(
-      String table, Route route, String target, RetryScope scope) {
+  /**
+   * Points a route to its target in one table. After a refusal, it tries once more, and takes along
+   * the cluster's other routes in this table whose private IP no longer exists.
+   *
+   * <p>An update replaces all rules, and OCI may refuse it while any rule names a deleted private
+   * IP. Two routes could then never leave a terminated node one at a time. A route of another group
+   * may thus point to the wrong node until its own move.
+   *
+   * @param targetOf returns the OCID of a route's new target, or null if that route must stay
+   */
+  private OciResult<List<RouteRule>> moveInTable(
+      ClusterSpec spec,
+      String table,
+      Route route,
+      Function<Route, @Nullable String> targetOf,
+      RetryScope scope) {
+    String target = Objects.requireNonNull(targetOf.apply(route));
+    OciResult<List<RouteRule>> result = setRouteTarget(table, route, target, rules -> rules, scope);
+    Map<String, String> otherTargets = new HashMap<>();
+    for (Address address : spec.addresses().toList()) {
+      if (address instanceof Route other
+          && !other.name().equals(route.name())
+          && other.tables().contains(table)) {
+        Optional.ofNullable(targetOf.apply(other))
+            .ifPresent(otherTarget -> otherTargets.put(other.destination(), otherTarget));
+      }
+    }
+    if (!(result instanceof OciResult.Refused) || otherTargets.isEmpty()) {
+      return result;
+    }
+    // Try again even if no target is deleted, because a parallel move may just have replaced it.
+    return tables
+        .readRules(table, scope)
+        .then(rules -> findDeletedTargets(rules, otherTargets.keySet(), scope))
+        .then(deleted ->
+            setRouteTarget(
+                table,
+                route,
+                target,
+                rules -> withoutDeletedTargets(rules, deleted, otherTargets),
+                scope));
+  }
+
+  /**
+   * Returns the OCIDs of the private IPs that the rules for these destinations name, and for which
+   * {@code GetPrivateIp} answers 404.
+   */
+  private OciResult<Set<String>> findDeletedTargets(
+      List<RouteRule> rules, Set<String> destinations, RetryScope scope) {
+    List<String> targets =
+        destinations.stream()
+            .flatMap(destination -> RouteRules.findRule(rules, destination).stream())
+            .map(RouteRule::getNetworkEntityId)
+            .filter(target -> target.startsWith(PRIVATE_IP_OCID_PREFIX))
+            .distinct()
+            .toList();
+    Set<String> deleted = new HashSet<>();
+    for (String target : targets) {
+      OciResult<IpObject> ip = scope.read("GetPrivateIp", () -> privateIps.get(target));
+      if (ip instanceof OciResult.Refused<IpObject> refused && refused.isNotFoundOrForbidden()) {
+        deleted.add(target);
+      } else if (ip instanceof OciResult.Failed<IpObject> failed) {
+        return failed.withResponseType();
+      }
+    }
+    return new OciResult.Done<>(deleted);
+  }
+
+  /**
+   * Returns the rules with a new target for each given destination whose target is deleted.
+   *
+   * @param newTargets the OCID of the new target, by destination
+   */
+  private static List<RouteRule> withoutDeletedTargets(
+      List<RouteRule> rules, Set<String> deleted, Map<String, String> newTargets) {
+    List<RouteRule> edited = rules;
+    for (var entry : newTargets.entrySet()) {
+      if (RouteRules.findRule(rules, entry.getKey())
+          .filter(rule -> deleted.contains(rule.getNetworkEntityId()))
+          .isPresent()) {
+        edited = RouteRules.withTarget(edited, entry.getKey(), entry.getValue());
+      }
+    }
+    return edited;
+  }
+
+  /**
+   * Updates a table, unless the route already points to the target.
+   *
+   * @param editOtherRules makes further changes in the same update
+   */
+  private OciResult<List<RouteRule>> setRouteTarget(
+      String table,
+      Route route,
+      String target,
+      UnaryOperator<List<RouteRule>> editOtherRules,
+      RetryScope scope) {
     return tables.editRules(
         table,
         rules ->
@@ -146,7 +256,9 @@ final class OciRoutes extends OciAddressKind<Route> implements RouteKind {
                     .filter(rule -> target.equals(rule.getNetworkEntityId()))
                     .isPresent()
                 ? Optional.empty()
-                : Optional.of(RouteRules.withTarget(rules, route.destination(), target)),
+                : Optional.of(
+                    RouteRules.withTarget(
+                        editOtherRules.apply(rules), route.destination(), target)),
         scope);
   }
 
