@@ -200,7 +200,7 @@ class FaultTableTest {
       | a service dies in a forgotten maintenance | warning `failure-not-handled`; it is restarted when maintenance ends | `UnattendedFailuresTest` |
       | something else keeps taking the address | it is moved back each time; warning `address-contested` | `WarningsTest` |
       | the cloud refuses to move an address to one node | another node serves, usually the former owner; warning `move-refused` | `RefusedMoveTest` |
-      | an address or its route table is deleted | nothing moves; warning `address-unreadable` | `RefusedMoveTest` |
+      | an address is deleted | nothing moves; warning `address-unreadable` | `RefusedMoveTest` |
       | a check cannot be made | nothing moves; warning `check-unavailable` | `WarningsTest` |
       | a node misses or refuses a new spec | it is judged by its former plan, and what the spec drops is waited for | `SpecChangeTest` |
       | the peer link is cut, one-way, lossy, slow, replayed or forged | nothing moves; warning `link-down` if it stays down | `PeerLinkTest` |

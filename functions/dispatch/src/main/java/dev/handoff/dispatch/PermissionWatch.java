@@ -36,19 +36,27 @@ public final class PermissionWatch {
    * The result of one cluster's check.
    *
    * @param sourceCheckedInterfaces the IDs of the nodes' interfaces that would drop routed traffic
+   * @param missingRouteTables the IDs of the spec's route tables that the cloud does not list
    */
-  public record Findings(List<DeniedCall> deniedCalls, List<String> sourceCheckedInterfaces) {
+  public record Findings(
+      List<DeniedCall> deniedCalls,
+      List<String> sourceCheckedInterfaces,
+      List<String> missingRouteTables) {
 
     public Findings {
       deniedCalls = List.copyOf(deniedCalls);
       sourceCheckedInterfaces = List.copyOf(sourceCheckedInterfaces);
+      missingRouteTables = List.copyOf(missingRouteTables);
     }
 
     /** Returns the record with these findings instead of those of the previous check. */
     public ClusterRecord applyTo(ClusterRecord record) {
       return record
           .withObservations(
-              record.observations().withSourceCheckedInterfaces(sourceCheckedInterfaces))
+              record
+                  .observations()
+                  .withSourceCheckedInterfaces(sourceCheckedInterfaces)
+                  .withMissingRouteTables(missingRouteTables))
           .withDeniedCalls(deniedCalls);
     }
   }

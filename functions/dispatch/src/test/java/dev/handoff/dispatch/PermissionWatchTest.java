@@ -45,7 +45,7 @@ class PermissionWatchTest {
     PermissionWatch.DryRun dryRun =
         record -> {
           tried.add(record.spec().cluster());
-          return Optional.of(new PermissionWatch.Findings(List.of(), List.of()));
+          return Optional.of(new PermissionWatch.Findings(List.of(), List.of(), List.of()));
         };
 
     scheduleAtMinute(1000, dryRun);
@@ -59,7 +59,8 @@ class PermissionWatchTest {
   void aTrialWithoutAnAnswerKeepsTheLastResult() {
     apply("web");
     List<DeniedCall> denied = List.of(new DeniedCall("eip", "n2", "AssociateAddress"));
-    scheduleAtMinute(1000, _ -> Optional.of(new PermissionWatch.Findings(denied, List.of())));
+    scheduleAtMinute(
+        1000, _ -> Optional.of(new PermissionWatch.Findings(denied, List.of(), List.of())));
 
     scheduleAtMinute(1001, _ -> Optional.empty());
 

@@ -223,7 +223,7 @@ final class OneVerdictTest {
         new Dispatcher(
             cluster.ports(),
             _ -> List.of(),
-            _ -> Optional.of(new Findings(denied, sourceChecked)),
+            _ -> Optional.of(new Findings(denied, sourceChecked, List.of())),
             Metrics.NONE);
     for (int i = 0; i < minutes; i++) {
       cluster.passAMinute();

@@ -121,7 +121,7 @@ public final class DryRuns {
    * Returns the calls that a failover would make and that EC2 denies. The calls for a private IP
    * have no dry run, so this method instead checks the tags that their permission depends on. The
    * fencing call is checked only for {@code fence: stop}. If the spec has a route, the result also
-   * lists the interfaces that would drop its traffic.
+   * lists the interfaces that would drop its traffic, and the tables that no longer exist.
    *
    * @return the findings, or an empty Optional if the result is unknown, for example because EC2
    *     throttled a call or did not respond
@@ -173,7 +173,8 @@ public final class DryRuns {
     return Optional.of(
         new Findings(
             denied,
-            tableIds.isEmpty() ? List.of() : findSourceCheckedInterfaces(record, interfaces)));
+            tableIds.isEmpty() ? List.of() : findSourceCheckedInterfaces(record, interfaces),
+            tableIds.stream().filter(id -> !tables.containsKey(id)).distinct().toList()));
   }
 
   /**
@@ -317,7 +318,7 @@ public final class DryRuns {
         // DryRun and would really change the route. Other targets need no check, because the
         // permission depends only on the route table.
         for (String table :
-            route.tables().stream()
+            Ec2Routes.selectRequiredTables(route, tables).stream()
                 .filter(id -> routeNeedsDryRun(record, route, tables.get(id)))
                 .toList()) {
           var request =

@@ -3,6 +3,7 @@ package dev.handoff.aws.ec2;
 import dev.handoff.controller.port.Addresses.Located;
 import dev.handoff.controller.port.Addresses.Place;
 import dev.handoff.controller.record.SourceCheck;
+import dev.handoff.dispatch.Parallel;
 import dev.handoff.dispatch.address.AddressKind;
 import dev.handoff.dispatch.address.ChangeResult;
 import dev.handoff.dispatch.address.NextHop;
@@ -17,6 +18,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import software.amazon.awssdk.services.ec2.Ec2Client;
 import software.amazon.awssdk.services.ec2.model.NetworkInterface;
@@ -26,6 +28,9 @@ import software.amazon.awssdk.services.ec2.model.RouteTable;
  * Points routes to a node's network interface. A route can be in several route tables, but one EC2
  * call changes only one table. The tables are therefore changed in parallel, each with its own
  * result.
+ *
+ * <p>A table that EC2 does not list is skipped while it lists another table of the route, because a
+ * deleted table has no clients. {@link DryRuns#checkFailover} reports such a table.
  */
 final class Ec2Routes implements RouteKind {
 
@@ -55,12 +60,41 @@ final class Ec2Routes implements RouteKind {
     SequencedMap<String, NextHop> hops = new LinkedHashMap<>();
     for (String tableId : route.tables()) {
       RouteTable table = tables.get(tableId);
-      if (table == null) {
-        return new Place.Unreadable(tableId + Ec2Calls.NOT_FOUND_SUFFIX);
+      if (table != null) {
+        hops.put(tableId, findNextHop(spec, route, table));
       }
-      hops.put(tableId, findNextHop(spec, route, table));
     }
-    return NextHop.placeOfRoute(route, hops);
+    return hops.isEmpty()
+        ? new Place.Unreadable(String.join(", ", route.tables()) + Ec2Calls.NOT_FOUND_SUFFIX)
+        : NextHop.placeOfRoute(route, hops);
+  }
+
+  /**
+   * Returns the IDs of a route's tables that are listed, or of all its tables if none is listed.
+   *
+   * @param listed the tables that EC2 lists, by ID
+   */
+  static List<String> selectRequiredTables(Route route, Map<String, RouteTable> listed) {
+    List<String> existing = route.tables().stream().filter(listed::containsKey).toList();
+    return existing.isEmpty() ? route.tables() : existing;
+  }
+
+  /**
+   * Returns the combined result of a call for each of a route's tables, without the refusals for
+   * deleted tables. The tables are listed only after a refusal, so that no read delays a failover.
+   * The error code does not identify a deleted table, because IAM may refuse the call first for
+   * lack of the table's tag.
+   */
+  private ChangeResult callForEachTable(Route route, Function<String, ChangeResult> call) {
+    List<ChangeResult> results = Parallel.map(route.tables(), call);
+    List<String> required =
+        results.size() > 1 && results.stream().anyMatch(ChangeResult.Refused.class::isInstance)
+            ? selectRequiredTables(
+                route,
+                calls.listRouteTables(route.tables(), RetryMode.UNTIL_TIMEOUT).resourcesById())
+            : route.tables();
+    return ChangeResult.combine(
+        required, required.stream().map(id -> results.get(route.tables().indexOf(id))).toList());
   }
 
   private static NextHop findNextHop(ClusterSpec spec, Route route, RouteTable table) {
@@ -76,15 +110,15 @@ final class Ec2Routes implements RouteKind {
   public ChangeResult move(
       ClusterSpec spec, Route route, Destination to, BooleanSupplier isEvaluationCurrent) {
     if (to.fromAnotherNode()) {
-      return ChangeResult.applyToEachTable(
-          route.tables(),
+      return callForEachTable(
+          route,
           tableId ->
               setRouteTargetInTable(
                   tableId, null, route, to.networkInterface(), isEvaluationCurrent));
     }
     Listing<RouteTable> tables = calls.listRouteTables(route.tables(), RetryMode.ONE);
-    return ChangeResult.applyToEachTable(
-        route.tables(),
+    return callForEachTable(
+        route,
         tableId ->
             setRouteTargetInTable(
                 tableId, tables.get(tableId), route, to.networkInterface(), isEvaluationCurrent));
@@ -135,8 +169,8 @@ final class Ec2Routes implements RouteKind {
     if (currentInterface == null) {
       return new ChangeResult.Done();
     }
-    return ChangeResult.applyToEachTable(
-        route.tables(),
+    return callForEachTable(
+        route,
         tableId ->
             calls.dryRun(
                 new RouteEntry(tableId, route.destination())
@@ -149,8 +183,8 @@ final class Ec2Routes implements RouteKind {
   @Override
   public ChangeResult moveToGateway(
       ClusterSpec spec, Route route, String gateway, BooleanSupplier isEvaluationCurrent) {
-    return ChangeResult.applyToEachTable(
-        route.tables(),
+    return callForEachTable(
+        route,
         tableId -> setRouteTargetInTable(tableId, null, route, gateway, isEvaluationCurrent));
   }
 
@@ -214,7 +248,7 @@ final class Ec2Routes implements RouteKind {
           new ChangeResult.GivenUp(detail, false);
       case Listing.Complete<RouteTable>(var tables) ->
           ChangeResult.applyToEachTable(
-              route.tables(),
+              selectRequiredTables(route, tables),
               tableId ->
                   deleteRouteIfPointsToNode(
                       spec, tableId, tables.get(tableId), route, isEvaluationCurrent));

@@ -76,6 +76,10 @@ final class Runbook {
       2. Follow the steps in the first alert about the problem.
       3. Check whether the problem coincides with scheduled jobs or with high load on the node. To see when it occurred:
           handoff history
+      # route-table-missing
+      1. Remove the table from the route's 'tables' in 'cluster.yaml', or write the ID of its replacement there.
+      2. If you set up the cluster with 'handoff init', run 'terraform apply', or 'handoff enroll' with SAM. Then apply the spec:
+          handoff apply cluster.yaml
       # move-failed
       1. Run 'handoff doctor', and then run the command that it suggests. If the cloud's API is down, wait until it is back.
       2. Handoff tests the move with a dry run first. If that dry run failed for a ban, a drain or a failback, Handoff retries every minute. If the move itself failed and was rolled back, allow another attempt:

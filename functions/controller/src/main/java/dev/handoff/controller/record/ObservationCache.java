@@ -19,6 +19,8 @@ import org.jspecify.annotations.Nullable;
  * @param sourceCheckedInterfaces the IDs of the nodes' interfaces whose {@linkplain SourceCheck
  *     source/destination check} was on when they were last read. Placement ignores this list,
  *     because the check may have been turned off since
+ * @param missingRouteTables the IDs of the spec's route tables that the cloud did not list in the
+ *     last dry runs
  * @param controllerVersion the version of the controller that last committed a decision, or null if
  *     it is unknown
  */
@@ -29,16 +31,18 @@ public record ObservationCache(
     List<DeniedCall> deniedCalls,
     List<String> permittedRoutes,
     List<String> sourceCheckedInterfaces,
+    List<String> missingRouteTables,
     @Nullable String controllerVersion)
     implements ObservationCacheBuilder.With {
 
   static final ObservationCache NONE =
-      new ObservationCache(null, Map.of(), List.of(), List.of(), List.of(), null);
+      new ObservationCache(null, Map.of(), List.of(), List.of(), List.of(), List.of(), null);
 
   public ObservationCache {
     publicIps = SortedCopy.of(publicIps);
     deniedCalls = List.copyOf(deniedCalls);
     permittedRoutes = List.copyOf(permittedRoutes);
     sourceCheckedInterfaces = List.copyOf(sourceCheckedInterfaces);
+    missingRouteTables = List.copyOf(missingRouteTables);
   }
 }

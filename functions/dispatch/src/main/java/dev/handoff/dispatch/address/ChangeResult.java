@@ -72,11 +72,19 @@ public sealed interface ChangeResult {
    * Changes a route in all of its tables in parallel. Each table is attempted even if others fail.
    *
    * @param change changes the route in the table with the given ID
-   * @return the combined result. It is a refusal, whose detail lists each table, if any table
-   *     refused and the outcome of every call is known
+   * @return the {@linkplain #combine combined} result
    */
   static ChangeResult applyToEachTable(List<String> tables, Function<String, ChangeResult> change) {
-    List<ChangeResult> results = Parallel.map(tables, change);
+    return combine(tables, Parallel.map(tables, change));
+  }
+
+  /**
+   * Returns one result for a route's tables. It is a refusal, whose detail lists each table, if any
+   * table refused and the outcome of every call is known.
+   *
+   * @param results one result for each table, in the same order
+   */
+  static ChangeResult combine(List<String> tables, List<ChangeResult> results) {
     if (results.stream().allMatch(Done.class::isInstance)) {
       return new Done();
     }

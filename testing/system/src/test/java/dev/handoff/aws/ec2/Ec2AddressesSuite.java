@@ -70,8 +70,7 @@ abstract class Ec2AddressesSuite extends AddressesContract {
   protected List<Address> missing() {
     return List.of(
         new Address.ElasticIp("no-eip", "eipalloc-00000000", null, Map.of()),
-        Samples.route(
-            "half-a-route", "10.99.0.0/16", List.of(world().tables.getFirst(), "rtb-00000000")));
+        Samples.route("no-route", "10.99.0.0/16", List.of("rtb-00000000", "rtb-00000001")));
   }
 
   @Override

@@ -283,15 +283,15 @@ class Ec2FaultsTest {
 
   @Test
   void eachTableIsAttemptedAndNamed() {
-    Address.Route half =
-        Samples.route(
-            "half", "192.168.7.1/32", List.of(world.tables.get(0), "rtb-0", world.tables.get(1)));
+    front.next("CreateRoute", Fault.FORBID);
 
-    Moved.Refused refused = assertInstanceOf(Moved.Refused.class, move(half));
+    Moved.Refused refused =
+        assertInstanceOf(
+            Moved.Refused.class, move(Samples.route("half", "192.168.7.1/32", world.tables)));
 
-    assertTrue(refused.detail().contains(world.tables.get(0) + ": done"), refused.detail());
-    assertTrue(refused.detail().contains(world.tables.get(1) + ": done"), refused.detail());
-    assertTrue(refused.detail().contains("rtb-0: ReplaceRoute: InvalidRouteTableID.NotFound"));
+    assertTrue(world.tables.stream().allMatch(refused.detail()::contains), refused.detail());
+    assertTrue(refused.detail().contains(": done"), refused.detail());
+    assertTrue(refused.detail().contains(": CreateRoute: UnauthorizedOperation"), refused.detail());
   }
 
   @Test

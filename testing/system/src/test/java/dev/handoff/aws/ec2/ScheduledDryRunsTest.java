@@ -203,6 +203,26 @@ final class ScheduledDryRunsTest {
     assertEquals(world.tables.size(), front.calls("ReplaceRoute").size());
   }
 
+  @Test
+  void aDeletedTableDeniesNoFailoverWhileTheRouteHasAnother() {
+    ClusterRecord record = serving(world.route());
+    front.heal();
+
+    world.ec2.deleteRouteTable(r -> r.routeTableId(world.tables.getLast()));
+
+    assertEquals(List.of(), towardsN2(schedule(record)));
+  }
+
+  @Test
+  void aRouteCannotFailOverAfterAllOfItsTablesWereDeleted() {
+    ClusterRecord record = serving(world.route());
+    front.heal();
+
+    world.tables.forEach(table -> world.ec2.deleteRouteTable(r -> r.routeTableId(table)));
+
+    assertTrue(towardsN2(schedule(record)).getFirst().detail().contains("not found"));
+  }
+
   private static List<String> sourceChecked(ClusterRecord record) {
     return record.observations().sourceCheckedInterfaces();
   }
