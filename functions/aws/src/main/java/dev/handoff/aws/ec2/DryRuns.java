@@ -408,7 +408,11 @@ public final class DryRuns {
   private static List<DryRun<?>> buildDescribeDryRuns(ClusterSpec spec) {
     List<DryRun<?>> dryRuns = new ArrayList<>();
     if (spec.addresses().findAny().isPresent()) {
-      var request = DescribeNetworkInterfacesRequest.builder().dryRun(true).build();
+      var request =
+          DescribeNetworkInterfacesRequest.builder()
+              .maxResults(Ec2Calls.INTERFACES_PER_PAGE)
+              .dryRun(true)
+              .build();
       dryRuns.add(new DryRun<>("all", request, Ec2Client::describeNetworkInterfaces));
     }
     if (spec.addresses().anyMatch(Address.ElasticIp.class::isInstance)) {

@@ -64,6 +64,12 @@ public final class Ec2Calls {
   /** The maximum number of values that EC2 accepts in one filter. */
   private static final int VALUES_PER_FILTER = 200;
 
+  /**
+   * The largest page of {@code DescribeNetworkInterfaces}. According to its API reference, the call
+   * fails in an account with very many interfaces unless it sets {@code MaxResults}.
+   */
+  static final int INTERFACES_PER_PAGE = 1_000;
+
   private final Ec2Client shortTimeoutClient;
   private final Ec2Client longTimeoutClient;
   private final AttemptTimeout timeout;
@@ -160,7 +166,8 @@ public final class Ec2Calls {
               Stream.concat(Stream.of(buildFilter(filterName, batch)), Stream.of(extraFilters))
                   .toList();
           return selectClient()
-              .describeNetworkInterfacesPaginator(r -> r.filters(filters))
+              .describeNetworkInterfacesPaginator(
+                  r -> r.filters(filters).maxResults(INTERFACES_PER_PAGE))
               .networkInterfaces()
               .stream();
         },

@@ -294,6 +294,19 @@ class Ec2FaultsTest {
     assertTrue(refused.detail().contains(": CreateRoute: UnauthorizedOperation"), refused.detail());
   }
 
+  /** In a very large account, EC2 refuses a listing of interfaces that is not paginated. */
+  @Test
+  void interfacesAreListedInPages() {
+    addresses.locate(world.spec, List.of(world.privateIp()));
+
+    assertEquals(
+        List.of(true),
+        front.calls("DescribeNetworkInterfaces").stream()
+            .map(call -> call.body().contains("MaxResults="))
+            .distinct()
+            .toList());
+  }
+
   @Test
   void splitRouteIsElsewhereAndListsTargets() {
     Address.Route both = Samples.route("both", "192.168.8.1/32", world.tables);
