@@ -174,6 +174,24 @@ final class DeployedTest {
   }
 
   @Test
+  void warnsOfADeletedResourceThatTheLiveSpecAlsoNames() throws IOException {
+    world.front.tagsElasticIp("eipalloc-2", world.tables);
+    world.addCluster(Samples.spec("shop", 2));
+    Path spec =
+        Files.writeString(
+            home.resolve("same.yaml"),
+            """
+            cluster: shop
+            nodes: {a: {instance: i-a, interface: eni-a}, b: {instance: i-b, interface: eni-b}}
+            groups: {front: {resources: {eip: {type: elastic-ip, allocation: eipalloc-1}}}}
+            """);
+
+    assertEquals(ExitCode.DONE, world.handoff("apply", "--dry-run", spec.toString()), world::err);
+
+    assertTrue(world.err().contains("warning: the cloud shows no eipalloc-1"), world.err());
+  }
+
+  @Test
   void printsOneLinePerCluster() {
     world.addCluster(WEB);
     world.addCluster(Samples.spec("mail", 2));

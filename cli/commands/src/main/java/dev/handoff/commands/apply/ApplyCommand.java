@@ -153,7 +153,7 @@ public final class ApplyCommand extends BaseCommand {
   private void runPreflightChecks(InstallationClient cluster, ClusterSpec spec)
       throws InvalidInputException {
     List<String> faults = new ArrayList<>();
-    for (NetworkFinding finding : cluster.newPreflightFindings(spec)) {
+    for (NetworkFinding finding : cluster.preflightFindings(spec)) {
       String culprit = finding.culprit();
       if (culprit == null) {
         err().println("warning: " + finding.problem() + "; " + finding.remedy());

@@ -112,17 +112,19 @@ public final class InstallationClient implements ClusterClient {
 
   /**
    * Returns the findings of the preflight checks for a spec. Definite errors that the live spec
-   * also has are omitted, so that an existing error does not block an urgent change.
+   * also has become warnings, so that an existing error does not block an urgent change.
    */
-  public List<NetworkFinding> newPreflightFindings(ClusterSpec spec) {
+  public List<NetworkFinding> preflightFindings(ClusterSpec spec) {
     Optional<ClusterSpec> live =
         installation.store().read(spec.cluster()) instanceof Reading.Found found
             ? Optional.of(found.record().appliedSpec())
             : Optional.empty();
     Preflight preflight =
         installation.preflight(spec, live.map(Preflight::labelsById).orElse(Map.of()).keySet());
+    List<NetworkFinding> preexisting = live.map(preflight::preexistingErrors).orElse(List.of());
     List<NetworkFinding> findings = new ArrayList<>(preflight.findings(spec));
-    live.ifPresent(liveSpec -> findings.removeAll(preflight.preexistingErrors(liveSpec)));
+    findings.replaceAll(each ->
+        preexisting.contains(each) ? NetworkFinding.warn(each.problem(), each.remedy()) : each);
     findings.addAll(preflight.network().storeAccessFindings());
     return findings;
   }
