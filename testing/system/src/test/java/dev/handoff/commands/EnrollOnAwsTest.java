@@ -17,6 +17,7 @@ import java.io.StringWriter;
 import java.lang.ProcessBuilder.Redirect;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
@@ -26,7 +27,7 @@ import picocli.CommandLine;
 import software.amazon.awssdk.regions.Region;
 import software.amazon.awssdk.services.ec2.model.Filter;
 
-/** What {@code enroll} leaves on the members of a pool, on moto. ssh is a fake. */
+/** What {@code enroll} does with instances and pools, on moto. ssh is a fake. */
 @Requires({Tool.MOTO, Tool.AWS_CLI})
 final class EnrollOnAwsTest {
 
@@ -79,6 +80,38 @@ final class EnrollOnAwsTest {
     assertEquals(before, members("misspelt"));
   }
 
+  @Test
+  void removalSkipsATerminatedNode() throws IOException {
+    prepare("unused");
+    String gone = account.launch("gone").instance();
+    String alive = account.launch("alive").instance();
+    Files.writeString(
+        folder.resolve("cluster.yaml"),
+        """
+        cluster: web
+        nodes: {gone: {instance: %s, interface: eni-1}, alive: {instance: %s, interface: eni-2}}
+        groups: {web: {resources: {ip: {type: elastic-ip, allocation: eipalloc-1}}}}
+        """
+            .formatted(gone, alive));
+    account.ec2.terminateInstances(r -> r.instanceIds(gone));
+    Path ssh = Files.writeString(folder.resolve("ssh"), "cat >/dev/null; [ $4 != gone ]");
+
+    assertEquals(ExitCode.DONE, enroll("--remove", "--ssh=sh " + ssh), output::toString);
+
+    assertTrue(output.toString().contains("gone: skipped"), output::toString);
+    assertTrue(output.toString().contains("alive: beacon removed"), output::toString);
+  }
+
+  @Test
+  void removalSkipsADeletedPool() throws IOException {
+    prepare("given-up");
+    account.deletePool("given-up");
+
+    assertEquals(ExitCode.DONE, enroll("--remove", ssh(":")), output::toString);
+
+    assertTrue(output.toString().contains("given-up: skipped"), output::toString);
+  }
+
   /** Creates a pool whose members have no role, and the files for it. Returns the members. */
   private List<String> prepare(String pool) throws IOException {
     account.pool(pool);
@@ -102,9 +135,9 @@ final class EnrollOnAwsTest {
     Files.writeString(
         folder.resolve("deployment.json"),
         """
-        {"region": "%1$s", "account": "123456789012", "tables": "shop",
+        {"region": "%1$s", "account": "123456789012", "tables": "prod",
          "function": "arn:aws:lambda:%1$s:123456789012:function:shop:live",
-         "version": "1.0", "attachment": "%2$s", "beacons": {"auto": "# Node."},
+         "version": "1.0", "attachment": "%2$s", "beacons": {"auto": "# Node.", "alive": "# Node."},
          "launch": {"installation": "shop", "userData": "", "packageCheck": "%3$s", "profiles": []}}
         """
             .formatted(REGION.id(), pool, CHECK));
@@ -125,15 +158,17 @@ final class EnrollOnAwsTest {
         .toList();
   }
 
-  private int enroll(String option) throws IOException {
+  private int enroll(String... options) throws IOException {
     EnrollCommand command =
         new EnrollCommand(
             (_, _, _) -> new Ec2Inventory(REGION, _ -> account.endpoint, DynamoDbLocalServer.TEST),
             new SimulatedAccount(folder.resolve("account")),
             environment);
+    List<String> arguments = new ArrayList<>(List.of(options));
+    arguments.addAll(List.of("--directory=" + folder, "--packages=" + folder));
     return new CommandLine(command)
         .setOut(new PrintWriter(output))
         .setErr(new PrintWriter(output))
-        .execute(option, "--directory=" + folder, "--packages=" + folder);
+        .execute(arguments.toArray(String[]::new));
   }
 }

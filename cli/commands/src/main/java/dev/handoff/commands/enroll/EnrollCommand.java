@@ -1,6 +1,7 @@
 package dev.handoff.commands.enroll;
 
 import dev.handoff.commands.account.CloudAccount;
+import dev.handoff.commands.account.CloudResource;
 import dev.handoff.commands.connection.Disagreement;
 import dev.handoff.commands.connection.Installations;
 import dev.handoff.commands.connection.TargetOptions.NoControllerException;
@@ -31,6 +32,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -245,7 +248,7 @@ public final class EnrollCommand extends BaseCommand {
       // still serve a group, and the cluster needs the tags to fail over.
       if (!rollout.remove()) {
         printWithNodePrefix(
-            err(), sam.stack(), "not changed. If a node no longer exists, name only the others.");
+            err(), sam.stack(), "not changed. To go on without a node, name only the others.");
         return ExitCode.FAILED;
       }
       stack.revokePermissions(chosen);
@@ -330,13 +333,37 @@ public final class EnrollCommand extends BaseCommand {
     members.forEach(m -> hosts.replace(m.node().name(), m.node().name(), m.address()));
     NodeShell shell = createNodeShell(deployment, hosts);
     List<Enrollment> chosen = new ArrayList<>();
+    Set<String> skipped =
+        remove && nodes.isEmpty() && deployment.cloud() == CloudName.aws
+            ? findTerminatedNodes(declaredSpec, account)
+            : Set.of();
     for (String name : hosts.keySet()) {
+      if (skipped.contains(name)) {
+        printProgress(name, "skipped, because its instance no longer exists");
+        continue;
+      }
       NodeSpec node = spec.node(name).orElseThrow();
       chosen.add(
           new Enrollment(
               node, deployment, shell, account, overwrite, line -> printProgress(name, line)));
     }
     return new Rollout(chosen, (name, problem) -> printWithNodePrefix(err(), name, problem));
+  }
+
+  /**
+   * Returns the names of the nodes whose instance is terminated. If the instances cannot be listed,
+   * the result is empty, and the login shows whether a node exists.
+   */
+  private static Set<String> findTerminatedNodes(ClusterSpec spec, CloudAccount account) {
+    try {
+      List<String> existing = account.listInstances().stream().map(CloudResource::id).toList();
+      return spec.nodes().stream()
+          .filter(node -> node.instance() != null && !existing.contains(node.instance()))
+          .map(NodeSpec::name)
+          .collect(Collectors.toSet());
+    } catch (IOException _) {
+      return Set.of();
+    }
   }
 
   private void printProgress(String name, String line) {

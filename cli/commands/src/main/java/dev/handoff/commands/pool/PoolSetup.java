@@ -151,7 +151,11 @@ public record PoolSetup(
   public void prepareLaunches(PoolSpec pool, MemberNeeds needs, Consumer<String> report)
       throws InvalidInputException, IOException {
     try (AutoScalingClient client = scalingClients.get()) {
-      AutoScalingGroup group = describeGroup(client, pool);
+      AutoScalingGroup group =
+          findGroup(client, pool)
+              .orElseThrow(() ->
+                  new IOException(
+                      "there is no such Auto Scaling group. Check the account, the region and cluster.yaml."));
       LaunchTemplate template =
           callAws(() -> LaunchTemplate.findForGroup(ec2, client, group))
               .orElseThrow(() ->
@@ -180,17 +184,21 @@ public record PoolSetup(
 
   /**
    * Undoes {@link #prepareLaunches}, so that the Auto Scaling group no longer depends on the
-   * Handoff installation.
+   * Handoff installation. A group that no longer exists is skipped.
    *
    * @throws InvalidInputException if the launch template cannot be changed safely
-   * @throws IOException if the Auto Scaling group does not exist, or AWS denies a call or does not
-   *     answer
+   * @throws IOException if AWS denies a call or does not answer
    */
   public void restoreLaunches(PoolSpec pool, MemberNeeds needs, Consumer<String> report)
       throws InvalidInputException, IOException {
     try (AutoScalingClient client = scalingClients.get()) {
       String name = pool.autoScalingGroup();
-      AutoScalingGroup group = describeGroup(client, pool);
+      AutoScalingGroup group = findGroup(client, pool).orElse(null);
+      if (group == null) {
+        report.accept(
+            "skipped, because this Auto Scaling group no longer exists. If you keep its launch template, return to a version that does not install the beacon.");
+        return;
+      }
       List<String> hooks =
           callAws(() -> client.describeLifecycleHooks(r -> r.autoScalingGroupName(name)))
               .lifecycleHooks()
@@ -249,16 +257,13 @@ public record PoolSetup(
         "cannot change the launch template %s: %s".formatted(template.name(), reason));
   }
 
-  private static AutoScalingGroup describeGroup(AutoScalingClient client, PoolSpec pool)
+  private static Optional<AutoScalingGroup> findGroup(AutoScalingClient client, PoolSpec pool)
       throws IOException {
     String name = pool.autoScalingGroup();
     return callAws(() -> client.describeAutoScalingGroups(r -> r.autoScalingGroupNames(name)))
         .autoScalingGroups()
         .stream()
-        .findFirst()
-        .orElseThrow(() ->
-            new IOException(
-                "there is no such Auto Scaling group. Check the account, the region and cluster.yaml."));
+        .findFirst();
   }
 
   /** Returns the ID of the default security group of the VPC that the instances start in. */

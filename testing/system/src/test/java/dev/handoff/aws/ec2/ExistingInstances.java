@@ -68,10 +68,7 @@ public final class ExistingInstances implements AutoCloseable {
     ec2.createLaunchTemplate(r ->
         r.launchTemplateName(name)
             .launchTemplateData(data -> data.imageId(Ec2Fixture.IMAGE).instanceType("t3.micro")));
-    try (AutoScalingClient scaling =
-        CallLimits.singleAttempt(Duration.ofMinutes(3))
-            .configure(AutoScalingClient.builder(), region, endpoint, DynamoDbLocalServer.TEST)
-            .build()) {
+    try (AutoScalingClient scaling = createScalingClient()) {
       scaling.createAutoScalingGroup(r ->
           r.autoScalingGroupName(name)
               .launchTemplate(t -> t.launchTemplateName(name).version("1"))
@@ -79,6 +76,20 @@ public final class ExistingInstances implements AutoCloseable {
               .maxSize(2)
               .vpcZoneIdentifier(subnet));
     }
+  }
+
+  /** Deletes an Auto Scaling group and terminates its instances. */
+  public void deletePool(String name) {
+    try (AutoScalingClient scaling = createScalingClient()) {
+      scaling.setDesiredCapacity(r -> r.autoScalingGroupName(name).desiredCapacity(0));
+      scaling.deleteAutoScalingGroup(r -> r.autoScalingGroupName(name).forceDelete(true));
+    }
+  }
+
+  private AutoScalingClient createScalingClient() {
+    return CallLimits.singleAttempt(Duration.ofMinutes(3))
+        .configure(AutoScalingClient.builder(), region, endpoint, DynamoDbLocalServer.TEST)
+        .build();
   }
 
   /** Creates a route table and returns its ID. */
