@@ -32,7 +32,7 @@ module "node" {
 }
 
 data "aws_subnet" "first" {
-  for_each = module.project.clusters
+  for_each = { for name, cluster in module.project.clusters : name => cluster if cluster.linked }
 
   # A group may name zones instead of subnets. Then its members tell.
   id = compact(flatten([

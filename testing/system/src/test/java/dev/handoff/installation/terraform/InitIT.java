@@ -1,5 +1,6 @@
 package dev.handoff.installation.terraform;
 
+import static java.nio.file.StandardOpenOption.APPEND;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
@@ -10,16 +11,23 @@ import dev.handoff.aws.local.DynamoDbLocalServer;
 import dev.handoff.aws.local.LocalFunction;
 import dev.handoff.commands.account.Ec2Inventory;
 import dev.handoff.commands.init.InitCommand;
+import dev.handoff.events.spec.NodeSpec;
 import dev.handoff.installation.Infra;
+import dev.handoff.manual.Excerpt;
 import dev.handoff.testing.Program;
 import dev.handoff.testing.Requires;
 import dev.handoff.testing.Tool;
+import dev.handoff.testing.http.FaultInjectingProxy;
+import dev.handoff.testing.http.FaultInjectingProxy.Answer;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -167,6 +175,66 @@ class InitIT {
         assertTrue(plan.contains("vendor/beacon has no package for new members"), plan);
       }
     }
+  }
+
+  @Test
+  void theUninstallGuideWorksAfterTheInstancesThePoolAndTheAddressAreGone() throws Exception {
+    try (ExistingInstances account = new ExistingInstances(Region.EU_CENTRAL_1);
+        FaultInjectingProxy front = FaultInjectingProxy.before(account.endpoint)) {
+      List<NodeSpec> nodes = List.of(account.launch("trial1"), account.launch("trial2"));
+      String ip = account.elasticIp(nodes.getFirst()).allocationId();
+      account.pool("trial");
+      Path project = init(account.endpoint, "--node=trial1,trial2");
+      Path spec = project.resolve("cluster.yaml");
+      Files.writeString(spec, "\npools:\n  trial: {auto-scaling-group: trial}\n", APPEND);
+      Files.writeString(
+          Files.createDirectory(project.resolve("vendor/beacon")).resolve("beacon_all.deb"), "deb");
+      try (Terraform terraform = Terraform.onAws(account.endpoint, project)) {
+        terraform.apply();
+      }
+      terminate(account, nodes, front);
+      account.deletePool("trial");
+      account.ec2.releaseAddress(r -> r.allocationId(ip));
+
+      // Delete the entries as the guide says, which leaves 'nodes', 'pools' and 'resources' empty.
+      Files.writeString(
+          spec,
+          Files.readString(spec)
+              .replaceAll("(?m)^(nodes:|pools:).*\n( .*\n)+", "$1\n")
+              .replaceAll("(?m)^( {4}resources:).*\n( {6}.*\n)+", "$1\n"));
+      try (Terraform terraform =
+          Terraform.onAws(URI.create("http://127.0.0.1:" + front.port()), project)) {
+        Excerpt.UNINSTALL_WITH_TERRAFORM.lines().forEach(terraform::type);
+
+        assertEquals(List.of(), terraform.state());
+      }
+    }
+  }
+
+  /**
+   * Terminates instances, and hides them and their interfaces behind the proxy. moto would keep
+   * both, whereas EC2 deletes the interface at once, and lists the instance for about an hour.
+   */
+  private static void terminate(
+      ExistingInstances account, List<NodeSpec> nodes, FaultInjectingProxy front) {
+    nodes.forEach(node -> account.ec2.terminateInstances(r -> r.instanceIds(node.instance())));
+    Map<String, String> errorsById = new HashMap<>();
+    for (NodeSpec node : nodes) {
+      errorsById.put(node.instance(), "InvalidInstanceID.NotFound");
+      errorsById.put(node.networkInterface(), "InvalidNetworkInterfaceID.NotFound");
+    }
+    front.inject(request ->
+        errorsById.entrySet().stream()
+            .filter(error -> request.body().contains(error.getKey()))
+            .map(error ->
+                request.body().contains("Action=DescribeTags")
+                    ? new Answer(200, "<DescribeTagsResponse/>")
+                    : new Answer(
+                        400,
+                        "<Response><Errors><Error><Code>%s</Code></Error></Errors></Response>"
+                            .formatted(error.getValue())))
+            .findFirst()
+            .orElse(null));
   }
 
   private Path init(URI server, String... nodes) throws IOException {

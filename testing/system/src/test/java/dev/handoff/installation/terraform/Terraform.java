@@ -96,6 +96,14 @@ final class Terraform implements AutoCloseable {
     return program(arguments).run(folder);
   }
 
+  /** Runs a guide's line that begins with {@code terraform}, confirms it, and requires success. */
+  void type(String line) {
+    Program.shell(line.replaceFirst("^terraform", "echo yes | " + Tool.TERRAFORM.path()))
+        .with(environment)
+        .with(Map.of("TF_CLI_ARGS_apply", ALL_AT_ONCE, "TF_CLI_ARGS_destroy", ALL_AT_ONCE))
+        .output(folder);
+  }
+
   void apply() {
     assertNothingIsDeprecated(
         program("apply", "-input=false", "-no-color", "-auto-approve", ALL_AT_ONCE).output(folder));
