@@ -17,6 +17,7 @@ final class OwnTerraform {
 
   private static final String AWS_INSTANCE = "aws_instance of every node";
   private static final String AWS_INTERFACE = "aws_network_interface of every node";
+  private static final String AWS_ROLE = "aws_iam_role of the nodes";
   private static final String OCI_INSTANCE = "oci_core_instance of every node";
   private static final String ALL = "all";
 
@@ -38,6 +39,12 @@ final class OwnTerraform {
       if (hasPeerLink) {
         own.addIgnoreRule(AWS_INSTANCE, "vpc_security_group_ids");
         own.addIgnoreRule(AWS_INTERFACE, "security_groups");
+      }
+      // Without these, a role that lists its policies would lose the one for heartbeats, and the
+      // inline policy with which a pool's members download the beacon.
+      own.addIgnoreRule(AWS_ROLE, "managed_policy_arns");
+      if (!spec.pools().isEmpty()) {
+        own.addIgnoreRule(AWS_ROLE, "inline_policy");
       }
     } else {
       spec.addresses().forEach(own::addIgnoreRulesForOci);
