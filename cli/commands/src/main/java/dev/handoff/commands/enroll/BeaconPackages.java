@@ -85,7 +85,7 @@ public record BeaconPackages(Path folder, String version) {
    * Returns instructions for building a package whose Java runtime runs on every supported node of
    * this architecture.
    */
-  static String rebuildAdvice(String architecture) {
+  public static String rebuildAdvice(String architecture) {
     return """
     To get a package that brings a suitable Java, run this in Handoff's repository, on Linux for %s:
       HANDOFF_JDK=pinned ./mvnw package -Dhandoff.install

@@ -22,6 +22,9 @@ import java.util.stream.Stream;
  */
 record VendorBeacons(Path home, Path folder) {
 
+  /** A glob for the packages that bundle a Java runtime. */
+  private static final String WITH_RUNTIME = "*{amd64,x86_64,arm64,aarch64}.{deb,rpm}";
+
   /**
    * The format and CPU architecture of a beacon package.
    *
@@ -48,9 +51,32 @@ record VendorBeacons(Path home, Path folder) {
    * build lacked.
    */
   List<PackageKind> listExistingKinds() throws IOException {
+    return listKinds("*.{deb,rpm}");
+  }
+
+  /**
+   * Returns a note for the user about each architecture for which this folder has a package with a
+   * Java runtime, and the new folder has none. A build bundles a runtime only for its own
+   * architecture. Terraform would delete such a package from the bucket with all its versions,
+   * although the pool's launch template still names it.
+   */
+  List<String> describeLostRuntimes(VendorBeacons next) throws IOException {
+    List<PackageKind> lost = listKinds(WITH_RUNTIME);
+    lost.removeAll(next.listKinds(WITH_RUNTIME));
+    return lost.stream()
+        .map(PackageKind::architecture)
+        .distinct()
+        .sorted()
+        .map(architecture ->
+            "vendor/beacon has a package with Java for %1$s, and this command has none to replace it, so new members of a pool could not install the beacon. If no member runs on %1$s, delete those packages from vendor/beacon.\n%2$s"
+                .formatted(architecture, BeaconPackages.rebuildAdvice(architecture)))
+        .toList();
+  }
+
+  private List<PackageKind> listKinds(String glob) throws IOException {
     List<PackageKind> kinds = new ArrayList<>();
     if (Files.isDirectory(folder)) {
-      try (var files = Files.newDirectoryStream(folder, "*.{deb,rpm}")) {
+      try (var files = Files.newDirectoryStream(folder, glob)) {
         for (Path file : files) {
           String name = file.toString();
           String format = name.substring(name.length() - 3);

@@ -57,7 +57,7 @@ record VendorFolder(Path home, Path project, Path vendorDirectory) {
    * Replaces the vendor directory with the files of this CLI's version, either completely or not at
    * all. The new files are written beside the old ones, and two renames then exchange them.
    *
-   * @return a note for each artifact that has not been built. Unless the list is empty, nothing was
+   * @return a note for each artifact that this CLI lacks. Unless the list is empty, nothing was
    *     changed
    * @throws InvalidInputException if the directory is no project, or a file cannot be copied
    * @throws IOException if the project cannot be read, or the staging directory cannot be removed
@@ -80,6 +80,9 @@ record VendorFolder(Path home, Path project, Path vendorDirectory) {
       VendorFolder next = new VendorFolder(home, project, project.resolve(STAGING).resolve("new"));
       List<String> missing = new ArrayList<>(next.copyFiles(cloud));
       missing.addAll(next.vendorBeacons().copyPackages(kinds));
+      if (missing.isEmpty()) {
+        missing.addAll(vendorBeacons().describeLostRuntimes(next.vendorBeacons()));
+      }
       if (missing.isEmpty()) {
         Files.move(vendorDirectory, replacedDirectory(), StandardCopyOption.ATOMIC_MOVE);
         Files.move(next.vendorDirectory, vendorDirectory, StandardCopyOption.ATOMIC_MOVE);

@@ -109,6 +109,38 @@ final class VendorFolderTest {
   }
 
   @ParameterizedTest
+  @CsvSource({"_amd64.deb, _arm64.deb, x86_64", ".aarch64.rpm, .x86_64.rpm, aarch64"})
+  void anUpgradeThatWouldDropAPackageWithJavaChangesNothing(
+      String ending, String otherEnding, String architecture) throws Exception {
+    Path withJava = createPoolWithJavaPackage(ending);
+    Files.createFile(home.resolve("artifacts/" + PACKAGE.replace("_all.deb", otherEnding)));
+
+    assertUpgradeChangesNothingWithout(home.relativize(withJava).toString());
+
+    assertTrue(out.toString().contains("on Linux for " + architecture), out::toString);
+  }
+
+  @Test
+  void aPackageWithJavaIsReplacedByItsSuccessor() throws Exception {
+    Path withJava = createPoolWithJavaPackage("_amd64.deb");
+    Files.writeString(withJava, "later");
+
+    assertEquals(ExitCode.DONE, init("--upgrade"));
+
+    assertEquals(
+        "later", Files.readString(project.resolve("vendor/beacon/" + withJava.getFileName())));
+  }
+
+  @Test
+  void aPackageWithJavaThatTheUserHasDeletedNeedsNoSuccessor() throws Exception {
+    Path withJava = createPoolWithJavaPackage("_amd64.deb");
+    Files.delete(withJava);
+    Files.delete(project.resolve("vendor/beacon/" + withJava.getFileName()));
+
+    assertEquals(ExitCode.DONE, init("--upgrade"));
+  }
+
+  @ParameterizedTest
   @CsvSource({
     "--cloud=aws, infra/terraform/project/main.tf",
     "--cloud=oci, infra/terraform/project/main.tf",
@@ -165,6 +197,16 @@ final class VendorFolderTest {
 
     assertTrue(out.toString().endsWith("vendor/ was not changed.\n"), out::toString);
     assertEquals(before, readProject());
+  }
+
+  /** Returns the installed package that the project has a copy of. */
+  private Path createPoolWithJavaPackage(String ending) throws Exception {
+    Path withJava = home.resolve("artifacts/" + PACKAGE.replace("_all.deb", ending));
+    Files.writeString(withJava, "earlier");
+    createProject("--cloud=aws");
+    copySpec("pool", ".");
+    init("--upgrade");
+    return withJava;
   }
 
   private void install(String content) throws IOException {
