@@ -9,8 +9,7 @@ locals {
 
   partition = data.aws_partition.this.partition
   account   = data.aws_caller_identity.this.account_id
-  # Newer providers deprecate `name`. The id is the same in all versions.
-  region = data.aws_region.this.id
+  region    = data.aws_region.this.region
 
   # Built here instead of read from the resources, so a plan shows the final policies.
   arns = {

@@ -9,7 +9,7 @@ mock_data "aws_partition" {
 }
 
 mock_data "aws_region" {
-  defaults = { id = "eu-central-1" }
+  defaults = { region = "eu-central-1" }
 }
 
 mock_data "aws_availability_zones" {

@@ -56,7 +56,7 @@ resource "aws_vpc_endpoint" "this" {
   for_each = toset(["dynamodb", "s3"])
 
   vpc_id          = aws_vpc.this.id
-  service_name    = "com.amazonaws.${data.aws_region.this.id}.${each.key}"
+  service_name    = "com.amazonaws.${data.aws_region.this.region}.${each.key}"
   route_table_ids = [aws_route_table.this.id]
   tags            = { Name = "${var.name}-${each.key}" }
 }
