@@ -16,6 +16,7 @@ import dev.handoff.controller.memory.FaultyPools;
 import dev.handoff.controller.memory.MemoryFence;
 import dev.handoff.controller.memory.MemoryNotifier;
 import dev.handoff.controller.memory.VirtualTime;
+import dev.handoff.controller.port.Addresses;
 import dev.handoff.controller.port.ClusterStore.Reading;
 import dev.handoff.controller.port.Pools;
 import dev.handoff.controller.port.Time;
@@ -34,6 +35,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /** A test cluster: ports in memory, virtual time, and a fake for each node. */
 final class TestCluster {
@@ -50,11 +52,26 @@ final class TestCluster {
   final MemoryNotifier notifier = new MemoryNotifier();
   final MemoryFence fence = new MemoryFence();
   final FaultyPools pools = new FaultyPools();
-  final Ports ports = new Ports(store, channel, addresses, journal, notifier, fence, time, pools);
+  final Ports ports;
   final Map<String, TestNode> actors = new TreeMap<>();
 
   TestCluster(ClusterSpec spec) {
+    this(spec, null);
+  }
+
+  /** Creates a cluster whose controller calls a cloud's adapter, or {@link #addresses} if null. */
+  TestCluster(ClusterSpec spec, @Nullable Addresses cloud) {
     this.spec = spec;
+    ports =
+        new Ports(
+            store,
+            channel,
+            cloud == null ? addresses : cloud,
+            journal,
+            notifier,
+            fence,
+            time,
+            pools);
     spec.nodes().forEach(node -> actors.put(node.name(), new TestNode(this, node)));
     spec.nodes().stream().filter(NodeSpec::isPoolMember).forEach(node -> launch(node.name()));
   }
@@ -167,8 +184,7 @@ final class TestCluster {
     return record().group("web");
   }
 
-  @org.jspecify.annotations.Nullable
-  String owner() {
+  @Nullable String owner() {
     return group().owner();
   }
 
