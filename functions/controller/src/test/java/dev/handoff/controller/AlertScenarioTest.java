@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.google.gson.JsonParser;
 import dev.handoff.events.Alert;
 import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.Hold;
@@ -107,6 +108,17 @@ class AlertScenarioTest {
             .collect(Collectors.toCollection(TreeSet::new));
 
     assertEquals(holds, seen);
+  }
+
+  @Test
+  void everyAlertHasTheNameOfItsRunbookEntryInItsAttributesAndItsJson() {
+    for (Alert alert : all().toList()) {
+      String name =
+          JsonParser.parseString(alert.json()).getAsJsonObject().get("alert").getAsString();
+
+      assertEquals(name, alert.attributes().get("alert"));
+      assertTrue(alert.text().contains("manual:   handoff manual " + name + "\n"), alert::text);
+    }
   }
 
   @Test

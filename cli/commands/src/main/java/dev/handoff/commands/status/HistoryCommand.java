@@ -62,7 +62,7 @@ public final class HistoryCommand extends BaseCommand {
       paramLabel = "KIND",
       split = ",",
       completionCandidates = Kinds.class,
-      description = "Show only entries of these kinds, such as owner-changed,node-unreachable.")
+      description = "Show only these events or alerts, such as owner-changed,group-down.")
   private List<String> kinds = List.of();
 
   @Option(

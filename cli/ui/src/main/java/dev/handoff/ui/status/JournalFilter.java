@@ -3,14 +3,18 @@ package dev.handoff.ui.status;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
+import dev.handoff.controller.alert.PagedEntry;
 import dev.handoff.events.ClusterEvent;
+import dev.handoff.events.Hold;
 import dev.handoff.events.JournalEntry;
+import dev.handoff.events.WarningKind;
 import dev.handoff.events.json.Json;
 import dev.handoff.events.text.Kebab;
 import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,7 +23,8 @@ import org.jspecify.annotations.Nullable;
  * @param names the group and resource names of which an entry must mention one, or an empty set to
  *     accept any
  * @param node the node that an entry must mention, or null to accept any
- * @param kinds the accepted event kinds from {@link #allKinds()}, or an empty set to accept any
+ * @param kinds the accepted names from {@link #allKinds()}, or an empty set to accept any. An entry
+ *     matches by its event or by the name of its alert
  * @param since the earliest accepted time, or null for no limit
  */
 public record JournalFilter(
@@ -33,10 +38,14 @@ public record JournalFilter(
     kinds = Set.copyOf(kinds);
   }
 
-  /** Returns the event kinds, as named in JSON and {@code --kind}. */
+  /** Returns the names that {@code --kind} accepts: those of events, holds and warnings, sorted. */
   public static List<String> allKinds() {
-    return Arrays.stream(ClusterEvent.class.getPermittedSubclasses())
-        .map(Kebab::of)
+    return Stream.of(
+            Arrays.stream(ClusterEvent.class.getPermittedSubclasses()).map(Kebab::of),
+            Arrays.stream(Hold.class.getPermittedSubclasses()).map(Kebab::of),
+            Arrays.stream(WarningKind.values()).map(Kebab::of))
+        .flatMap(kinds -> kinds)
+        .distinct()
         .sorted()
         .toList();
   }
@@ -51,7 +60,9 @@ public record JournalFilter(
     JsonObject event =
         JsonParser.parseString(Json.write(entry.details(), ClusterEvent.class)).getAsJsonObject();
     return (since == null || !entry.at().isBefore(since))
-        && (kinds.isEmpty() || kinds.contains(event.get("type").getAsString()))
+        && (kinds.isEmpty()
+            || kinds.contains(event.get("type").getAsString())
+            || kinds.contains(PagedEntry.anchorFor(entry.details())))
         && (names.isEmpty() || hasFieldWithValue(event, GROUP_FIELDS, names))
         && (node == null || hasFieldWithValue(event, NODE_FIELDS, Set.of(node)));
   }

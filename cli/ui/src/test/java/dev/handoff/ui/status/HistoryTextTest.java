@@ -3,8 +3,10 @@ package dev.handoff.ui.status;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.handoff.controller.alert.PagedEntry;
 import dev.handoff.events.Cause;
 import dev.handoff.events.ClusterEvent;
+import dev.handoff.events.Hold;
 import dev.handoff.events.JournalEntry;
 import dev.handoff.events.OperatorCommand;
 import dev.handoff.events.Warning;
@@ -13,11 +15,15 @@ import dev.handoff.testing.Golden;
 import dev.handoff.ui.text.AnsiColors;
 import dev.handoff.ui.text.RelativeTime;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Set;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -89,6 +95,45 @@ final class HistoryTextTest {
     assertEquals(
         List.of(FAILED, BEGUN, ASKED),
         admitted(new JournalFilter(Set.of(), "srv-lb01", Set.of(), null)));
+  }
+
+  @Test
+  void everyNameInTheRunbookIsAKind() throws IOException {
+    List<String> names =
+        Pattern.compile("(?m)^`([a-z-]+)` · ")
+            .matcher(Files.readString(Path.of("../..", PagedEntry.PAGE)))
+            .results()
+            .map(match -> match.group(1))
+            .toList();
+
+    assertTrue(names.contains("optional-service-down"), names::toString);
+    assertEquals(
+        List.of(),
+        names.stream().filter(name -> !JournalFilter.allKinds().contains(name)).toList());
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "group-down, 1 3",
+    "optional-service-down, 2",
+    "warning-raised, 1 2",
+    "all-unreachable, 4"
+  })
+  void aKindSelectsAnEventOrAnAlertWithItsEnd(String kind, String numbers) {
+    var down = Warning.of(WarningKind.GROUP_DOWN, "web", null, null, "");
+    var optional = Warning.of(WarningKind.OPTIONAL_SERVICE_DOWN, "web", "a", "exporter", "");
+    var filter = new JournalFilter(Set.of(), null, Set.of(kind), null);
+
+    assertEquals(
+        numbers,
+        Stream.of(
+                entry(1, 0, new ClusterEvent.WarningRaised(down, Duration.ZERO)),
+                entry(2, 0, new ClusterEvent.WarningRaised(optional, Duration.ZERO)),
+                entry(3, 0, new ClusterEvent.WarningCleared(down, null, null)),
+                entry(4, 0, new ClusterEvent.Held(null, new Hold.AllUnreachable())))
+            .filter(filter::matches)
+            .map(entry -> String.valueOf(entry.number()))
+            .collect(Collectors.joining(" ")));
   }
 
   @Test

@@ -29,7 +29,8 @@ public final class PagedEntry {
 
   /**
    * Returns the anchor of the runbook entry for an event. The anchor is the kind of the warning,
-   * hold or event. An event that ends a problem shares the entry of the event that started the
+   * hold or event, and is also the alert's name in its JSON, its attributes and {@code handoff
+   * history --kind}. An event that ends a problem shares the entry of the event that started the
    * problem.
    */
   public static String anchorFor(ClusterEvent event) {
