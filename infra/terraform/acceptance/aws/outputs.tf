@@ -32,6 +32,11 @@ output "alerts" {
   value       = aws_sqs_queue.alerts.url
 }
 
+output "pages" {
+  description = "URL of the queue whose subscription has the manual's filter for pages."
+  value       = aws_sqs_queue.pages.url
+}
+
 output "client" {
   description = "ID of the instance that probes the other addresses."
   value       = aws_instance.client.id

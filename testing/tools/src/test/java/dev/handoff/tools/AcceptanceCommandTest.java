@@ -48,6 +48,8 @@ final class AcceptanceCommandTest {
             SPEC,
             "public_ip",
             "127.0.0.1",
+            "pages",
+            "https://127.0.0.1/pages",
             "alerts",
             "https://127.0.0.1/queue",
             "client",
@@ -127,7 +129,7 @@ final class AcceptanceCommandTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"spec", "public_ip", "alerts", "client"})
+  @ValueSource(strings = {"spec", "public_ip", "alerts", "pages", "client"})
   void namesAMissingOutput(String name) throws IOException {
     Map<String, Object> outputs = onAws("acceptance-manual");
     outputs.remove(name);

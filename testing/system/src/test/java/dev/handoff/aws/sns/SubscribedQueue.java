@@ -59,8 +59,17 @@ public final class SubscribedQueue implements AutoCloseable {
     subscribe();
   }
 
-  private void subscribe() {
-    sns.subscribe(request -> request.topicArn(topic).protocol("sqs").endpoint(arn));
+  /** Returns the ARN of the subscription. SNS returns the same one if it exists already. */
+  private String subscribe() {
+    return sns.subscribe(request -> request.topicArn(topic).protocol("sqs").endpoint(arn))
+        .subscriptionArn();
+  }
+
+  /** Gives the subscription a filter policy, which is JSON. */
+  public void setFilterPolicy(String policy) {
+    String subscription = subscribe();
+    sns.setSubscriptionAttributes(request ->
+        request.subscriptionArn(subscription).attributeName("FilterPolicy").attributeValue(policy));
   }
 
   public void deleteTopic() {

@@ -1,5 +1,6 @@
 package dev.handoff.installation.monitoring;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.handoff.controller.SimulatedCluster;
@@ -36,6 +37,16 @@ final class SubscribersTest {
                 "no alert has " + attribute + " = " + value);
           });
     }
+  }
+
+  @Test
+  void theAcceptanceTestTriesTheManualsFilterForPages() throws IOException {
+    assertEquals(
+        Shipped.names(
+            "filter policy.*\\s+```json\\s+(.+)", Shipped.read("docs/guides/notifications.md")),
+        Shipped.names(
+            "filter_policy += <<-EOT\\s+(.+)",
+            Shipped.read("infra/terraform/acceptance/aws/alerts.tf")));
   }
 
   @Test

@@ -30,6 +30,9 @@ public enum AcceptanceCheck {
   SNAPSHOT(
       "The function starts from a snapshot",
       "Its log has no error after a restore, and says that everything was loaded."),
+  PAGER_FILTER(
+      "The filter for pages works",
+      "A subscription with the manual's filter policy gets a page and its all-clear, and no warning."),
   SILENT_ALARM(
       "The alarm 'controller-silent' is raised",
       "Operators get a mail when the controller stops running."),

@@ -196,11 +196,13 @@ public final class Checks {
   private Poller.PollResult<String> alertAbout(Failover failover) throws ClusterClientException {
     var arrived = testbed.alerts().orElse(List.of());
     return arrived.stream()
-        .filter(alert -> "owner-changed".equals(alert.attributes().get("event")))
-        .filter(alert -> failover.to().equals(alert.attributes().get("node")))
+        .filter(alert -> alert.field("details.type").equals("owner-changed"))
+        .filter(alert -> alert.field("details.to").equals(failover.to()))
         .map(Testbed.ReceivedAlert::subject)
         .findFirst()
         .map(Poller.PollResult::found)
-        .orElseGet(() -> Poller.PollResult.missing("arrived: " + arrived));
+        .orElseGet(() ->
+            Poller.PollResult.missing(
+                "arrived: " + arrived.stream().map(Testbed.ReceivedAlert::subject).toList()));
   }
 }

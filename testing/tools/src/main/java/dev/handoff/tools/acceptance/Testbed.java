@@ -13,8 +13,19 @@ import java.util.function.Consumer;
 /** The running cluster of an acceptance run, with fault injection. */
 public interface Testbed extends AutoCloseable {
 
-  /** A message of the alert topic. Its attributes are empty if the controller did not send it. */
-  record ReceivedAlert(String subject, Map<String, String> attributes) {}
+  /**
+   * A message of the alert topic.
+   *
+   * @param fields the values in the message's JSON by their path, such as {@code details.type}. The
+   *     message attributes are left out, because it is not known whether SNS delivers them
+   */
+  record ReceivedAlert(String subject, Map<String, String> fields) {
+
+    /** Returns the value at a path of the JSON, or an empty string if there is none. */
+    public String field(String path) {
+      return fields.getOrDefault(path, "");
+    }
+  }
 
   /** Names the installation, and its cloud, account and region. */
   String site();

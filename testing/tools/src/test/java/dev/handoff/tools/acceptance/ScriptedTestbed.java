@@ -86,7 +86,8 @@ final class ScriptedTestbed implements Testbed, ClusterClient {
     if (!unannounced.contains(failure)) {
       alerts.add(
           new ReceivedAlert(
-              "front moved to " + owner, Map.of("event", "owner-changed", "node", owner)));
+              "front moved to " + owner,
+              Map.of("details.type", "owner-changed", "details.to", owner)));
     }
     return at;
   }

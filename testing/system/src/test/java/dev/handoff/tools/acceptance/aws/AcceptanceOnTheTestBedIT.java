@@ -100,6 +100,7 @@ final class AcceptanceOnTheTestBedIT {
         List.of(failed.getOrDefault("doctor", "").split("; ", -1)));
     assertTrue(
         failed.getOrDefault("own-heartbeat-only", "").endsWith("aws: not found"), failed::toString);
+    assertTrue(run.output().contains("it passed a page and its all-clear"), run::output);
     assertFalse(
         bed.lambda().log().contains(Kebab.of(ClusterEvent.NodeShutDown.class)),
         "the stopped node has said goodbye");
@@ -149,7 +150,10 @@ final class AcceptanceOnTheTestBedIT {
     Process polling = new ProcessBuilder(client).start();
     bed.<AutoCloseable>own(polling::destroy);
     URI moto = MotoServer.shared().endpoint();
-    writeOutputs(bed.own(new SubscribedQueue(moto, bed.account().topic())).queueUrl());
+    SubscribedQueue pages = bed.own(new SubscribedQueue(moto, bed.account().topic()));
+    pages.setFilterPolicy(PagerFilterTest.readFilterOfTheManual());
+    writeOutputs(
+        bed.own(new SubscribedQueue(moto, bed.account().topic())).queueUrl(), pages.queueUrl());
 
     String fakes =
         reachable(bed.own(LoopbackServer.start(new AccountServices(bed, seen)::answer)).endpoint());
@@ -217,7 +221,7 @@ final class AcceptanceOnTheTestBedIT {
   }
 
   /** Writes what {@code terraform output -json} would print. */
-  private void writeOutputs(String queue) throws IOException {
+  private void writeOutputs(String queue, String filteredQueue) throws IOException {
     String nodes =
         "  node-a: {instance: i-0aaa, interface: eni-0aaa}\n  node-b: {instance: i-0bbb, interface: eni-0bbb}\n";
     String spec =
@@ -245,6 +249,8 @@ final class AcceptanceOnTheTestBedIT {
             AwsAccount.ELASTIC_IP,
             "alerts",
             queue,
+            "pages",
+            filteredQueue,
             "client",
             AccountServices.CLIENT)
         .forEach((name, value) -> outputs.put(name, Map.of("value", value)));

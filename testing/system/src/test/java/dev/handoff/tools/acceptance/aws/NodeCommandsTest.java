@@ -2,6 +2,7 @@ package dev.handoff.tools.acceptance.aws;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import com.google.gson.Gson;
 import dev.handoff.aws.local.DynamoDbLocalServer;
 import dev.handoff.commands.installation.AwsAccess;
 import dev.handoff.dispatch.SystemTime;
@@ -20,7 +21,7 @@ import software.amazon.awssdk.services.ssm.model.Command;
 @Requires(Tool.MOTO)
 final class NodeCommandsTest {
 
-  private static AwsApi api() {
+  static AwsApi api() {
     String server = MotoServer.shared().endpoint().toString();
     return AwsApi.open(
         new AwsAccess(Map.of("AWS_ENDPOINT_URL", server), DynamoDbLocalServer.CREDENTIALS),
@@ -47,12 +48,15 @@ final class NodeCommandsTest {
     try (AwsApi api = api()) {
       String url = api.sqs().createQueue(r -> r.queueName("alerts-of-a-run")).queueUrl();
       String envelope =
-          "{\"Subject\": \"front moved\", \"MessageAttributes\": {\"node\": {\"Value\": \"b\"}}}";
+          new Gson()
+              .toJson(
+                  Map.of("Subject", "front moved", "Message", "{\"details\": {\"to\": \"b\"}}"));
       api.sqs().sendMessage(r -> r.queueUrl(url).messageBody(envelope));
       AlertQueue alerts = new AlertQueue(api, url);
 
       assertEquals(
-          List.of(new Testbed.ReceivedAlert("front moved", Map.of("node", "b"))), alerts.take());
+          List.of(new Testbed.ReceivedAlert("front moved", Map.of("details.to", "b"))),
+          alerts.take());
       assertEquals(List.of(), alerts.take());
     }
   }

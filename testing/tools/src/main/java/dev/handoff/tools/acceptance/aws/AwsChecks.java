@@ -63,12 +63,13 @@ final class AwsChecks {
   }
 
   /** Runs all checks. The last one stops the controller. */
-  void run(ClusterSpec spec, String publicIp, Consumer<CheckResult> results) {
+  void run(ClusterSpec spec, String publicIp, PagerFilter filter, Consumer<CheckResult> results) {
     results.accept(doctor());
     attempt(AcceptanceCheck.OWN_HEARTBEAT_ONLY, () -> ownHeartbeatOnly(spec), results);
     attempt(AcceptanceCheck.OPEN_CONNECTION, () -> openConnection(publicIp), results);
     attempt(AcceptanceCheck.TAG_REQUIRED, () -> tagRequired(spec), results);
     attempt(AcceptanceCheck.SNAPSHOT, this::snapshot, results);
+    attempt(AcceptanceCheck.PAGER_FILTER, () -> filter.verify(causePage(filter)), results);
     attempt(AcceptanceCheck.SILENT_ALARM, this::silentAlarm, results);
   }
 
@@ -237,6 +238,24 @@ final class AwsChecks {
       throw failure("the function's log has no line 'primed'");
     }
     return "the log says: " + lines.getFirst();
+  }
+
+  /** Cuts both nodes off from the store until that has paged, and returns the page. */
+  private Testbed.ReceivedAlert causePage(PagerFilter filter) throws ClusterClientException {
+    String backup = backup();
+    String owner = testbed.controller().status().groups().getFirst().owner();
+    if (owner == null) {
+      throw failure("the group has no owner, so no page was caused");
+    }
+    // Cut the backup off first and reconnect it last, so that the group does not fail over.
+    testbed.cause(AcceptanceCheck.STORE_CUT_OFF, backup);
+    try {
+      testbed.cause(AcceptanceCheck.STORE_CUT_OFF, owner);
+      return filter.awaitPage();
+    } finally {
+      testbed.repair(AcceptanceCheck.STORE_CUT_OFF, owner);
+      testbed.repair(AcceptanceCheck.STORE_CUT_OFF, backup);
+    }
   }
 
   /** Triggers the alarm by setting the concurrency to zero, which stops all invocations. */

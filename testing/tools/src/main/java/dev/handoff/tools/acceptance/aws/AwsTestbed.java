@@ -52,6 +52,7 @@ public final class AwsTestbed implements Testbed {
   private final NodeCommands commands;
   private final ClusterSpec spec;
   private final AlertQueue alerts;
+  private final PagerFilter pagerFilter;
   private final String publicIp;
   private final SteadyCaller publicClient;
   private final Map<String, Client> clients = new LinkedHashMap<>();
@@ -70,6 +71,7 @@ public final class AwsTestbed implements Testbed {
     ClusterSpec spec = outputs.spec();
     String publicIp = outputs.publicIp();
     String queue = outputs.text("alerts");
+    String filteredQueue = outputs.text("pages");
     String clientInstance = outputs.text("client");
     AwsAccess access = AwsAccess.of(environment);
     try {
@@ -82,6 +84,7 @@ public final class AwsTestbed implements Testbed {
         spec,
         publicIp,
         queue,
+        filteredQueue,
         clientInstance);
   }
 
@@ -90,6 +93,7 @@ public final class AwsTestbed implements Testbed {
       ClusterSpec spec,
       String publicIp,
       String queue,
+      String filteredQueue,
       String clientInstance) {
     this.installation = installation;
     this.client = new InstallationClient(installation, spec.cluster());
@@ -99,6 +103,7 @@ public final class AwsTestbed implements Testbed {
     this.begun = time.now();
     this.commands = new NodeCommands(api, time);
     this.alerts = new AlertQueue(api, queue);
+    this.pagerFilter = new PagerFilter(alerts, new AlertQueue(api, filteredQueue), time);
     this.publicIp = publicIp;
     this.publicClient = SteadyCaller.start(new UrlCall(URI.create(url(publicIp))));
     RemoteClient.Source file =
@@ -217,7 +222,7 @@ public final class AwsTestbed implements Testbed {
 
   @Override
   public void checkCloud(Consumer<CheckResult> results) {
-    new AwsChecks(installation, api, commands, this).run(spec, publicIp, results);
+    new AwsChecks(installation, api, commands, this).run(spec, publicIp, pagerFilter, results);
   }
 
   @Override
