@@ -171,19 +171,13 @@ final class ServiceFindings {
     }
   }
 
-  /**
-   * Returns whether a new group waits for the service on this node, because the node has one of its
-   * addresses and may be serving clients.
-   */
   private boolean blocksFirstStart(GroupSpec group, Service service, String node) {
-    return record.group(group.name()).isNew()
-        && group.managed()
-        && service.runs() == Service.Runs.EVERYWHERE
-        && !group.isOptional(service.name())
-        && !Eligibility.isExcludedBySpecOrOperator(record, group, node)
-        && view.addresses().stream()
+    boolean hasAddress =
+        view.addresses().stream()
             .anyMatch(address ->
                 node.equals(address.node()) && group.resource(address.name()).isPresent());
+    return FirstStart.awaitedServices(group).contains(service)
+        && FirstStart.waitsForServicesOn(record, group, node, hasAddress);
   }
 
   /**

@@ -1,6 +1,7 @@
 package dev.handoff.commands.apply;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -8,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.handoff.config.SpecReader;
 import dev.handoff.config.SpecResult;
 import dev.handoff.controller.SimulatedCluster;
+import dev.handoff.controller.record.RuntimeConstraint;
 import dev.handoff.events.OperatorCommand;
 import dev.handoff.events.ResourceReport;
 import dev.handoff.events.ResourceReport.State;
@@ -109,6 +111,28 @@ final class NewServicesTest {
 
     assertEquals("proxy cannot start on node-a: cannot bind", firstLine(error));
     assertTrue(client.record().group("web").isNew());
+  }
+
+  @Test
+  void theFirstStartIsNotSaidToWaitOnceTheGroupIsMovedToAnotherNode() throws Exception {
+    cluster.assignAddressesTo("node-a");
+    cluster.report("node-a", NOT_STARTED);
+    assertThrows(ClusterClientException.class, () -> applyFirst(SPEC));
+    assertFalse(findErrors().isEmpty());
+    var move =
+        RuntimeConstraint.withoutRequester("web", "node-b", RuntimeConstraint.Kind.MOVE, null);
+
+    assertEquals(Set.of(), findErrors(move));
+  }
+
+  private Set<String> findErrors(RuntimeConstraint... constraints) throws ClusterClientException {
+    return new ServiceFindings(
+            client.record().withConstraints(List.of(constraints)),
+            client.status(),
+            List.of("node-a", "node-b"),
+            Set.of("proxy"),
+            List.of())
+        .errors();
   }
 
   @Test

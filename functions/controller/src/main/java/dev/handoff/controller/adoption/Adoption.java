@@ -11,7 +11,6 @@ import dev.handoff.controller.record.Assignment;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.controller.record.Phase;
 import dev.handoff.controller.record.Phase.Handover;
-import dev.handoff.controller.record.RuntimeConstraint;
 import dev.handoff.events.Beat;
 import dev.handoff.events.Cause;
 import dev.handoff.events.ClusterEvent;
@@ -61,7 +60,8 @@ record Adoption(
             .toList();
     List<String> reasonsToWait = reasonsToWait(candidates);
     for (Beat beat : liveness.heartbeats().toList()) {
-      if (mayServeOutsideItsUnit(beat)) {
+      if (FirstStart.waitsForServicesOn(
+          record, group, beat.node(), countAddressesAt(beat.node()) > 0)) {
         describeMissingStarts(beat).stream()
             .findFirst()
             .ifPresent(missing ->
@@ -135,28 +135,12 @@ record Adoption(
   }
 
   /**
-   * Returns whether clients may be served by the node although its services do not start, because
-   * it has an address. For example, a server that was started outside its systemd unit keeps the
-   * unit from starting. Returns false once an operator has sent the group away from the node.
-   */
-  private boolean mayServeOutsideItsUnit(Beat beat) {
-    boolean isMovedElsewhere =
-        record.constraints().stream()
-            .filter(c -> c.kind() == RuntimeConstraint.Kind.MOVE && c.group().equals(group.name()))
-            .anyMatch(move -> !move.isOn(beat.node()));
-    return countAddressesAt(beat.node()) > 0
-        && !isMovedElsewhere
-        && !Eligibility.isExcludedBySpecOrOperator(record, group, beat.node());
-  }
-
-  /**
    * Returns one line for each {@code runs: everywhere} service that has not started on the node.
    * Adoption waits for these services, because the node's running resources may depend on them. If
    * the node became the owner, it would stop those resources, and remove a working address.
    */
   private List<String> describeMissingStarts(Beat beat) {
-    return group.servicesStartedEverywhere().stream()
-        .filter(service -> !group.isOptional(service.name()))
+    return FirstStart.awaitedServices(group).stream()
         .filter(service -> !new Eligibility(record, group, beat).isServiceUp(service))
         .map(service -> "%s has not started on %s".formatted(service.name(), beat.node()))
         .toList();

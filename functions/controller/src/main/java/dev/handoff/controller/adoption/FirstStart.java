@@ -13,6 +13,7 @@ import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.controller.record.Copies;
 import dev.handoff.controller.record.Holder;
 import dev.handoff.controller.record.Phase;
+import dev.handoff.controller.record.RuntimeConstraint;
 import dev.handoff.events.Beat;
 import dev.handoff.events.ResourceReport;
 import dev.handoff.events.WarningKind;
@@ -96,6 +97,34 @@ public final class FirstStart {
                     .withCopies(copies)
                     .withPhase(new Phase.Stopped(List.of(copies.describe())))))
         .or(() -> adoption);
+  }
+
+  /**
+   * Returns whether a group's first start waits for its {@linkplain #awaitedServices services} on a
+   * node. The node has one of the group's addresses, so it may serve clients although its services
+   * do not start. For example, a server that was started outside its systemd unit keeps the unit
+   * from starting. Returns false once an operator has sent the group away from the node.
+   *
+   * @param nodeHasAddress whether one of the group's addresses points to the node
+   */
+  public static boolean waitsForServicesOn(
+      ClusterRecord record, GroupSpec group, String node, boolean nodeHasAddress) {
+    boolean isMovedElsewhere =
+        record.constraints().stream()
+            .filter(c -> c.kind() == RuntimeConstraint.Kind.MOVE && c.group().equals(group.name()))
+            .anyMatch(move -> !move.isOn(node));
+    return record.group(group.name()).isNew()
+        && group.managed()
+        && nodeHasAddress
+        && !isMovedElsewhere
+        && !Eligibility.isExcludedBySpecOrOperator(record, group, node);
+  }
+
+  /** Returns the services that Handoff starts on every node, and that are not optional. */
+  public static List<Service> awaitedServices(GroupSpec group) {
+    return group.servicesStartedEverywhere().stream()
+        .filter(service -> !group.isOptional(service.name()))
+        .toList();
   }
 
   /**
