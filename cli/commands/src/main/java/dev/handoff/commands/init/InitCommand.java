@@ -147,7 +147,7 @@ public final class InitCommand implements Callable<Integer> {
 
   private int upgradeVendorFolder() throws InvalidInputException, IOException {
     rejectOptionsThatAnUpgradeIgnores();
-    List<String> missing = new VendorFolder(home, options.output).upgrade();
+    List<String> missing = new VendorFolder(home, options.output).withLinksFollowed().upgrade();
     String next =
         SamConfig.existsIn(options.output)
             ? "Run 'sam deploy' here, and then 'handoff enroll'."

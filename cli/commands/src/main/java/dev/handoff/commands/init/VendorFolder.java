@@ -25,8 +25,8 @@ import java.util.stream.Stream;
  * that the project deploys, regardless of which CLI version is installed.
  *
  * @param home the root of Handoff's Git clone or installed package, from which the files are copied
- * @param vendorDirectory where the copies are. It is the project's {@code vendor}, except while an
- *     upgrade prepares the new copies
+ * @param vendorDirectory where the copies are. It is the project's {@code vendor}, except during an
+ *     upgrade
  */
 record VendorFolder(Path home, Path project, Path vendorDirectory) {
 
@@ -35,11 +35,23 @@ record VendorFolder(Path home, Path project, Path vendorDirectory) {
   private static final String VERSION_FILE = "VERSION";
   private static final String LAMBDA_ZIP = "handoff-aws-lambda.zip";
 
-  /** The directory in which an upgrade prepares the new files, and to which it moves the old. */
-  private static final String STAGING = ".vendor-upgrade";
+  /** The most symbolic links that Linux follows in one path. The limit ends a loop of links. */
+  private static final int MAX_LINKS = 40;
 
   VendorFolder(Path home, Path project) {
     this(home, project, project.resolve(NAME));
+  }
+
+  /**
+   * Returns the directory that {@code vendor} links to, or this one if it is no symbolic link. The
+   * target need not exist, as after an upgrade that was killed between its two renames.
+   */
+  VendorFolder withLinksFollowed() throws IOException {
+    Path target = vendorDirectory;
+    for (int links = 0; links < MAX_LINKS && Files.isSymbolicLink(target); links++) {
+      target = target.resolveSibling(Files.readSymbolicLink(target));
+    }
+    return new VendorFolder(home, project, target);
   }
 
   /**
@@ -77,7 +89,7 @@ record VendorFolder(Path home, Path project, Path vendorDirectory) {
     }
     deleteStagingDirectory();
     try {
-      VendorFolder next = new VendorFolder(home, project, project.resolve(STAGING).resolve("new"));
+      VendorFolder next = new VendorFolder(home, project, stagingDirectory().resolve("new"));
       List<String> missing = new ArrayList<>(next.copyFiles(cloud));
       missing.addAll(next.vendorBeacons().copyPackages(kinds));
       if (missing.isEmpty()) {
@@ -105,12 +117,20 @@ record VendorFolder(Path home, Path project, Path vendorDirectory) {
     }
   }
 
+  /**
+   * Returns the directory in which an upgrade prepares the new files, and to which it moves the
+   * old. It is beside the vendor directory, because a rename cannot leave its file system.
+   */
+  private Path stagingDirectory() {
+    return vendorDirectory.resolveSibling("." + vendorDirectory.getFileName() + "-upgrade");
+  }
+
   private Path replacedDirectory() {
-    return project.resolve(STAGING).resolve("old");
+    return stagingDirectory().resolve("old");
   }
 
   private void deleteStagingDirectory() throws IOException {
-    Path staging = project.resolve(STAGING);
+    Path staging = stagingDirectory();
     if (!Files.exists(staging)) {
       return;
     }

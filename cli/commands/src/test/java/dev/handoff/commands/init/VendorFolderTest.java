@@ -177,6 +177,28 @@ final class VendorFolderTest {
     assertEquals(expected, readProject());
   }
 
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void anUpgradeKeepsASymbolicLinkAndReplacesItsTarget(boolean wasKilled, @TempDir Path shared)
+      throws Exception {
+    createProject("--cloud=aws");
+    Path vendor = project.resolve("vendor");
+    Path target = shared.resolve("handoff");
+    Files.move(
+        vendor,
+        wasKilled
+            ? Files.createDirectory(shared.resolve(".handoff-upgrade")).resolve("old")
+            : target);
+    Files.createSymbolicLink(vendor, project.relativize(target));
+    install("later");
+
+    assertEquals(ExitCode.DONE, init("--upgrade"));
+
+    assertTrue(Files.isSymbolicLink(vendor));
+    assertEquals("later", Files.readString(target.resolve("terraform/aws/main.tf")));
+    assertFalse(Files.exists(shared.resolve(".handoff-upgrade")));
+  }
+
   @Test
   void anOracleProjectThatHasLostItsModulesGetsThoseOfOracle() throws Exception {
     createProject("--cloud=oci");
