@@ -79,7 +79,7 @@ public final class Drill {
    * The cluster is not changed.
    *
    * @param groupOrResource the name of a group, or of one of its resources
-   * @param targetNode the target node, or null for any eligible node
+   * @param targetNode the target node, or null for the best other node
    * @throws ClusterClientException if the drill should not start; the message lists all reasons
    */
   public Exercise prepare(String groupOrResource, @Nullable String targetNode)

@@ -159,7 +159,8 @@ public record ClusterView(
    *     tried again
    * @param resources the names of the group's addresses and services, in start order
    * @param managed whether the controller may move the group
-   * @param backups the other nodes that can take over the whole group now
+   * @param backups the other nodes that can take over the whole group now, beginning with the one
+   *     that {@code handoff move} would choose
    * @param lastResort an explanation for each backup that may be used for a failover but not for a
    *     switchover, by node name
    * @param ineligible the other nodes that cannot take over, with the reasons
