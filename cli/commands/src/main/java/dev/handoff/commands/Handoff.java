@@ -1,5 +1,6 @@
 package dev.handoff.commands;
 
+import dev.handoff.ui.client.ClusterClientException;
 import dev.handoff.commands.change.VerbRun;
 import dev.handoff.commands.connection.TargetOptions;
 import dev.handoff.commands.connection.TargetOptions.NoControllerException;
@@ -133,7 +134,7 @@ public final class Handoff implements CommandIndex {
     }
     try {
       return new VerbRun(verb, connection, subcommand.commandLine(), subcommands.time()).run();
-    } catch (InvalidInputException | NoControllerException | RuntimeException e) {
+    } catch (InvalidInputException | NoControllerException | ClusterClientException | RuntimeException e) {
       return Commands.printError(e, subcommand.commandLine());
     }
   }

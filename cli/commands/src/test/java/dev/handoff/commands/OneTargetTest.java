@@ -150,6 +150,11 @@ final class OneTargetTest {
         "failcount",
         "spec",
         "clear web",
+        "explain web",
+        "report",
+        "drill web",
+        "standby node-a",
+        "destroy",
         "destroy --yes"
       })
   void aMistypedClusterIsAnError(String line) {
@@ -157,6 +162,47 @@ final class OneTargetTest {
 
     assertEquals(ExitCode.FAILED, result.code(), result::toString);
     assertTrue(result.err().contains("did you mean 'shop'?"), result::toString);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "history --group wbe, web, 2",
+    "history --group htpd, httpd, 2",
+    "history --node nod-b, node-b, 2",
+    "history --kind group-dwn, group-down, 2",
+    "failcount wbe, web, 2",
+    "failcount web nod-b, node-b, 2",
+    "explain wbe, web, 1",
+    "report wbe, web, 1",
+    "drill wbe, web, 1",
+    "drill web nod-b, node-b, 1",
+    "move wbe, web, 1",
+    "ban web nod-b, node-b, 1",
+    "clear wbe, web, 1",
+    "cleanup web nod-b, node-b, 1",
+    "standby nod-b, node-b, 1",
+    "online nod-b, node-b, 1"
+  })
+  void aMistypedNameIsAnErrorThatSuggestsTheRightOne(String line, String meant, int code) {
+    Result result = account.run("prod/api", line);
+
+    assertEquals(code, result.code(), result::toString);
+    assertTrue(result.err().contains("did you mean '" + meant + "'?"), result::toString);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"--group mail", "--node node-z"})
+  void historyAcceptsANameThatIsOnlyInTheJournal(String option) {
+    var event = new ClusterEvent.OperatorActed(new OperatorCommand.Clear("mail", "node-z"), "ann");
+    account
+        .cluster("prod/api")
+        .ports()
+        .journal()
+        .append(List.of(JournalEntry.withoutIncident("api", 100, account.now(), event)));
+
+    Result result = account.run("prod/api", "history " + option);
+
+    assertTrue(result.out().contains("clear mail node-z"), result::toString);
   }
 
   @Test

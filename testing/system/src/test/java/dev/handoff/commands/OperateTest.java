@@ -116,8 +116,8 @@ final class OperateTest {
         "history --group web --kind owner-changed,handover-begun --since 1h --limit 1",
         "web runs on node-b");
     assertEquals(1, terminal.out().lines().count(), terminal.out());
-    terminal.done("history --node nobody");
-    assertEquals("", terminal.out());
+    assertEquals(ExitCode.BAD_INPUT, terminal.run("history", "--node", "nobody"));
+    terminal.assertError("there is no node 'nobody'");
     assertEquals(ExitCode.BAD_INPUT, terminal.run("history", "--kind", "owner-change"));
     terminal.assertError("did you mean 'owner-changed'?");
     assertEquals(ExitCode.BAD_INPUT, terminal.run("history", "--since", "yesterday"));

@@ -56,8 +56,9 @@ public final class VerbRun implements TrackedChange.Advice {
    *
    * @throws InvalidInputException if the arguments are invalid, or the target is ambiguous
    * @throws NoControllerException if there is no controller
+   * @throws ClusterClientException if a {@code destroy} without {@code --yes} finds no such cluster
    */
-  public int run() throws InvalidInputException, NoControllerException {
+  public int run() throws InvalidInputException, NoControllerException, ClusterClientException {
     if (verb instanceof OperatorVerbs.Destroy destroy && !destroy.isConfirmed()) {
       throw destroy.requestConfirmation(describeTargetIfKnown());
     }
@@ -73,13 +74,21 @@ public final class VerbRun implements TrackedChange.Advice {
     }
   }
 
-  private String describeTargetIfKnown() throws InvalidInputException {
+  /** Describes the cluster to destroy, and refuses one that is known not to exist. */
+  private String describeTargetIfKnown() throws InvalidInputException, ClusterClientException {
+    String target = "the cluster";
     try (ClusterClient cluster = connection.openToChange()) {
-      return cluster.describeTarget();
-    } catch (NoControllerException | ClusterClientException e) {
+      target = cluster.describeTarget();
+      cluster.record();
+    } catch (ClusterClientException e) {
+      // A store that cannot be read from here does not keep the controller from destroying.
+      if (e.isRefused()) {
+        throw e;
+      }
+    } catch (NoControllerException _) {
       // The run with --yes reports this error.
-      return "the cluster";
     }
+    return target;
   }
 
   /**

@@ -1,5 +1,6 @@
 package dev.handoff.commands.doctor;
 
+import dev.handoff.config.Suggestion;
 import dev.handoff.commands.installation.Installation;
 import dev.handoff.controller.port.Addresses.Located;
 import dev.handoff.controller.port.Addresses.Place;
@@ -114,8 +115,7 @@ final class ClusterChecks {
           firstReadings.put(name, new ClusterReading(found.record(), found.version(), nodes));
         }
         case Reading.Absent _ ->
-            results.accept(
-                Check.fail("clusters", "there is no cluster " + name, "handoff apply FILE"));
+results.accept(describeMissingCluster(name));
         case Reading.Unreadable(String detail) ->
             results.accept(
                 Check.fail(
@@ -126,6 +126,21 @@ final class ClusterChecks {
     }
     firstReadNanos = installation.time().nanos();
     return firstReadings.values().stream().map(ClusterReading::spec).toList();
+  }
+
+  private Check describeMissingCluster(String name) {
+    String problem = "there is no cluster " + name;
+    try {
+      List<String> others = listClusters(null);
+      return Check.fail(
+          "clusters",
+          problem,
+          others.isEmpty()
+              ? "handoff apply FILE"
+              : "correct --cluster: " + Suggestion.describeAlternatives(name, others));
+    } catch (CloudUnavailableException _) {
+      return Check.fail("clusters", problem, "check the name, or create it with 'handoff apply FILE'");
+    }
   }
 
   private List<String> listClustersOrReportFailure(@Nullable String cluster, String viewerPolicy) {

@@ -1,5 +1,6 @@
 package dev.handoff.commands.drill;
 
+import dev.handoff.config.Suggestion;
 import dev.handoff.controller.port.Time;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.controller.record.RuntimeConstraint;
@@ -87,6 +88,13 @@ public final class Drill {
     ClusterView view = client.status();
     ClusterRecord record = client.record();
     GroupView group = requireGroup(view, record.spec(), groupOrResource);
+    List<String> nodes = view.nodes().stream().map(NodeView::name).toList();
+    if (targetNode != null && !nodes.contains(targetNode)) {
+      throw new ClusterClientException(
+          "there is no node '%s': %s"
+              .formatted(targetNode, Suggestion.describeAlternatives(targetNode, nodes)),
+          true);
+    }
     List<String> reasons = new ArrayList<>(findExistingProblems(view, group));
     reasons.addAll(describeManualMoves(record, group.name()));
     String to =
@@ -153,9 +161,7 @@ public final class Drill {
       throws ClusterClientException {
     String name =
         spec.groupOf(groupOrResource)
-            .orElseThrow(() ->
-                new ClusterClientException(
-                    "there is no group or resource '" + groupOrResource + "'", true))
+            .orElseThrow(() -> ClusterClientException.ofUnknownGroup(spec, groupOrResource))
             .name();
     return view.groups().stream()
         .filter(group -> group.name().equals(name))
@@ -196,7 +202,7 @@ public final class Drill {
         .map(IneligibleNode::why)
         .findFirst()
         .map(why -> ": " + why)
-        .orElse(": there is no such node");
+        .orElse("");
   }
 
   private static @Nullable URI findLabUrl(ClusterView view, GroupView group) {

@@ -311,8 +311,7 @@ public final class InstallationClient implements ClusterClient {
     ClusterRecord record = readClusterRecord(resolveClusterName());
     List<Located> located = locateAddresses(record);
     return Explain.explainGroup(readEvidence(record), located, group)
-        .orElseThrow(() ->
-            new ClusterClientException("there is no group or resource '" + group + "'", true));
+        .orElseThrow(() -> ClusterClientException.ofUnknownGroup(record.spec(), group));
   }
 
   @Override

@@ -7,6 +7,8 @@ import dev.handoff.commands.connection.TargetOptions.NoControllerException;
 import dev.handoff.config.Suggestion;
 import dev.handoff.events.JournalEntry;
 import dev.handoff.events.json.JsonBuilder;
+import dev.handoff.events.spec.ClusterSpec;
+import dev.handoff.events.spec.NodeSpec;
 import dev.handoff.events.text.Durations;
 import dev.handoff.ui.BaseCommand;
 import dev.handoff.ui.ExitCode;
@@ -101,7 +103,8 @@ public final class HistoryCommand extends BaseCommand {
       // Read one entry more than is shown, to learn whether any are left out.
       int toRead = filter.isEmpty() ? Math.min(limit, MAX_HISTORY - 1) + 1 : MAX_HISTORY;
       List<JournalEntry> found = controller.history(toRead);
-      checkClusterExists(controller, found);
+      ClusterSpec spec = readSpecIfAny(controller, found);
+      requireKnownGroupAndNode(spec, found);
       List<JournalEntry> matching = found.stream().filter(filter::matches).toList();
       shown = matching.subList(Math.max(0, matching.size() - limit), matching.size());
       if (shown.size() < matching.size()) {
@@ -121,13 +124,13 @@ public final class HistoryCommand extends BaseCommand {
   }
 
   /**
-   * Fails if there is neither a cluster nor a journal. Warns if only the journal is left, as after
-   * {@code destroy}.
+   * Returns the cluster's spec, or null if only the journal can be read. Warns if only the journal
+   * is left, as after {@code destroy}, and fails if there is neither.
    */
-  private void checkClusterExists(ClusterClient controller, List<JournalEntry> journal)
+  private @Nullable ClusterSpec readSpecIfAny(ClusterClient controller, List<JournalEntry> journal)
       throws ClusterClientException {
     try {
-      controller.record();
+      return controller.record().spec();
     } catch (ClusterClientException e) {
       if (journal.isEmpty()) {
         throw e;
@@ -135,6 +138,46 @@ public final class HistoryCommand extends BaseCommand {
       if (e.isRefused()) {
         err().println("this cluster does not exist any more; only its journal is left");
       }
+      return null;
+    }
+  }
+
+  /**
+   * Refuses a name that is neither in the spec nor in the journal. The journal may have entries
+   * about a group or a node that has been removed from the spec.
+   */
+  private void requireKnownGroupAndNode(@Nullable ClusterSpec spec, List<JournalEntry> journal)
+      throws InvalidInputException {
+    if (group != null
+        && journal.stream()
+            .noneMatch(new JournalFilter(Set.of(group), null, Set.of(), null)::matches)) {
+      requireInSpec(
+          "group or resource",
+          group,
+          spec == null ? List.of() : spec.groupAndResourceNames(),
+          journal);
+    }
+    if (node != null
+        && journal.stream().noneMatch(new JournalFilter(Set.of(), node, Set.of(), null)::matches)) {
+      requireInSpec(
+          "node",
+          node,
+          spec == null ? List.of() : spec.nodes().stream().map(NodeSpec::name).toList(),
+          journal);
+    }
+  }
+
+  private static void requireInSpec(
+      String what, String name, List<String> names, List<JournalEntry> journal)
+      throws InvalidInputException {
+    if (!names.contains(name)) {
+      String entries =
+          journal.size() < MAX_HISTORY ? "the journal" : "the newest " + MAX_HISTORY + " entries";
+      throw new InvalidInputException(
+          names.isEmpty()
+              ? "there is no %s '%s' in %s".formatted(what, name, entries)
+              : "there is no %s '%s' in the spec or in %s: %s"
+                  .formatted(what, name, entries, Suggestion.describeAlternatives(name, names)));
     }
   }
 
@@ -159,8 +202,7 @@ public final class HistoryCommand extends BaseCommand {
 
   /**
    * Returns the name given with {@code --group} and the names of that group's resources, or an
-   * empty set without the option. An unknown name is accepted, because the journal may have entries
-   * about a group that has been removed from the spec.
+   * empty set without the option.
    */
   private Set<String> selectedGroupAndResourceNames(ClusterClient controller)
       throws ClusterClientException {

@@ -1,6 +1,10 @@
 package dev.handoff.ui.client;
 
+import dev.handoff.config.Suggestion;
+import dev.handoff.events.spec.ClusterSpec;
+import dev.handoff.events.spec.GroupSpec;
 import dev.handoff.ui.ExitCode;
+import java.util.List;
 import picocli.CommandLine.IExitCodeGenerator;
 
 /** A request to the controller failed. */
@@ -35,6 +39,19 @@ public final class ClusterClientException extends Exception implements IExitCode
    */
   public ClusterClientException(String message, boolean refused) {
     this(message, refused ? Kind.REFUSED : Kind.UNREACHABLE);
+  }
+
+  /** Returns the refusal of a name that does not select exactly one group of the spec. */
+  public static ClusterClientException ofUnknownGroup(ClusterSpec spec, String name) {
+    List<String> groups = spec.groupsOf(name).stream().map(GroupSpec::name).toList();
+    return new ClusterClientException(
+        groups.size() > 1
+            ? "%s is in several groups; name one of them: %s"
+                .formatted(name, String.join(", ", groups))
+            : "there is no group or resource '%s': %s"
+                .formatted(
+                    name, Suggestion.describeAlternatives(name, spec.groupAndResourceNames())),
+        Kind.REFUSED);
   }
 
   public Kind kind() {

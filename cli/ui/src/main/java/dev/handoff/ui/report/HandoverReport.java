@@ -69,9 +69,7 @@ public record HandoverReport(
   private static String resolveGroupName(ClusterSpec spec, String groupOrResource)
       throws ClusterClientException {
     return spec.groupOf(groupOrResource)
-        .orElseThrow(() ->
-            new ClusterClientException(
-                "there is no group or resource '" + groupOrResource + "'", true))
+        .orElseThrow(() -> ClusterClientException.ofUnknownGroup(spec, groupOrResource))
         .name();
   }
 

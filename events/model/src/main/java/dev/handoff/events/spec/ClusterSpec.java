@@ -207,6 +207,15 @@ public record ClusterSpec(
         .orElseGet(() -> groupsWithResource(groupOrResource));
   }
 
+  /** Returns each name of a group or a resource once, in the order of the spec. */
+  public List<String> groupAndResourceNames() {
+    return groups.stream()
+        .flatMap(group ->
+            Stream.concat(Stream.of(group.name()), group.resources().stream().map(Resource::name)))
+        .distinct()
+        .toList();
+  }
+
   /**
    * Returns the first of {@link #groupsOf}. If several groups share a service, the first is
    * sufficient, because they all have the same definition and failure settings for that service.

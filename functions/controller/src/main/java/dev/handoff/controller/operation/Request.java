@@ -13,13 +13,11 @@ import dev.handoff.events.Hold;
 import dev.handoff.events.OperatorCommand;
 import dev.handoff.events.spec.GroupSpec;
 import dev.handoff.events.spec.NodeSpec;
-import dev.handoff.events.spec.Resource;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -155,13 +153,7 @@ final class Request {
           "%s is in several groups; name one of them: %s"
               .formatted(name, String.join(", ", matchingGroups)));
     }
-    List<String> names =
-        record().spec().groups().stream()
-            .flatMap(group ->
-                Stream.concat(
-                    Stream.of(group.name()), group.resources().stream().map(Resource::name)))
-            .distinct()
-            .toList();
+    List<String> names = record().spec().groupAndResourceNames();
     return new Refused(
         "there is no group or resource '%s': %s"
             .formatted(name, Suggestion.describeAlternatives(name, names)));
