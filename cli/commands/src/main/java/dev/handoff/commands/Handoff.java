@@ -1,11 +1,13 @@
 package dev.handoff.commands;
 
-import dev.handoff.ui.client.ClusterClientException;
+import dev.handoff.commands.apply.SpecCommand;
 import dev.handoff.commands.change.VerbRun;
 import dev.handoff.commands.connection.TargetOptions;
 import dev.handoff.commands.connection.TargetOptions.NoControllerException;
+import dev.handoff.commands.status.ReportCommand;
 import dev.handoff.ui.ExitCode;
 import dev.handoff.ui.InvalidInputException;
+import dev.handoff.ui.client.ClusterClientException;
 import dev.handoff.ui.help.CommandIndex;
 import dev.handoff.ui.help.HelpPage;
 import dev.handoff.ui.help.HelpText;
@@ -122,9 +124,30 @@ public final class Handoff implements CommandIndex {
   /** Sends operator commands to the controller. Runs all other commands locally. */
   private int executeSubcommand(ParseResult parsed) {
     CommandSpec subcommand = parsed.subcommand().commandSpec();
+    for (CommandSpec mixin : subcommand.mixins().values()) {
+      if (mixin.userObject() instanceof TargetOptions connection) {
+        completeSuggestedCommands(parsed, connection);
+      }
+    }
     return subcommand.userObject() instanceof OperatorVerb verb
         ? sendToController(subcommand, verb)
         : new RunLast().execute(parsed);
+  }
+
+  /**
+   * Filters the subcommand's messages. JSON, a spec and a report are data, and stay as they are.
+   */
+  private static void completeSuggestedCommands(ParseResult parsed, TargetOptions connection) {
+    CommandLine root = parsed.commandSpec().commandLine();
+    CommandLine subcommand = parsed.subcommand().commandSpec().commandLine();
+    Object command = subcommand.getCommand();
+    boolean printsData =
+        parsed.subcommand().hasMatchedOption("--json")
+            || command instanceof SpecCommand
+            || command instanceof ReportCommand;
+    subcommand.setOut(
+        printsData ? root.getOut() : CompletingWriter.wrap(root.getOut(), connection));
+    subcommand.setErr(CompletingWriter.wrap(root.getErr(), connection));
   }
 
   private int sendToController(CommandSpec subcommand, OperatorVerb verb) {
@@ -134,7 +157,10 @@ public final class Handoff implements CommandIndex {
     }
     try {
       return new VerbRun(verb, connection, subcommand.commandLine(), subcommands.time()).run();
-    } catch (InvalidInputException | NoControllerException | ClusterClientException | RuntimeException e) {
+    } catch (InvalidInputException
+        | NoControllerException
+        | ClusterClientException
+        | RuntimeException e) {
       return Commands.printError(e, subcommand.commandLine());
     }
   }

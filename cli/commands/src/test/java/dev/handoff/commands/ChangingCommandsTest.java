@@ -336,8 +336,7 @@ final class ChangingCommandsTest {
 
     Result result = account.run("staging/shop", "drill web --stack prod");
 
-    assertTrue(result.err().contains("'handoff clear web node-a'"), result::toString);
-    assertTrue(result.err().contains("also need --stack prod"), result::toString);
+    assertTrue(result.err().contains("'handoff clear web node-a --stack prod'"), result::toString);
   }
 
   @ParameterizedTest

@@ -82,7 +82,7 @@ final class DeployedTest {
     assertEquals(ExitCode.FAILED, world.handoff("spec"), world::out);
 
     assertEquals("", world.out());
-    assertTrue(world.err().contains("run 'handoff apply FILE'"), world.err());
+    assertTrue(world.err().contains("run 'handoff apply FILE --deployment "), world.err());
   }
 
   @Test

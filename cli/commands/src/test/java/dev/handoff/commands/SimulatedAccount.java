@@ -124,7 +124,7 @@ public final class SimulatedAccount implements Installations, Time {
     return home.resolve(name);
   }
 
-  SimulatedCluster cluster(String directory) {
+  public SimulatedCluster cluster(String directory) {
     return Objects.requireNonNull(clusters.get(directory), directory);
   }
 

@@ -1,6 +1,7 @@
 package dev.handoff.commands.change;
 
 import dev.handoff.commands.connection.TargetOptions;
+import dev.handoff.ui.text.SuggestedCommands;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -38,13 +39,6 @@ public record CommandText(CommandLine running) {
     return join(Stream.of(Stream.of(words.split(" ", -1)), givenOptions(this::isConnectionOption)));
   }
 
-  /** Returns the running command's connection options, or an empty string if it has none. */
-  String connectionOptions() {
-    return givenOptions(this::isConnectionOption)
-        .map(CommandText::quoteForShell)
-        .collect(Collectors.joining(" "));
-  }
-
   private boolean isConnectionOption(OptionSpec option) {
     return running.getCommandSpec().mixins().values().stream()
         .filter(mixin -> mixin.userObject() instanceof TargetOptions)
@@ -64,11 +58,7 @@ public record CommandText(CommandLine running) {
   private static String join(Stream<Stream<String>> words) {
     return words
         .flatMap(each -> each)
-        .map(CommandText::quoteForShell)
+        .map(SuggestedCommands::quoteForShell)
         .collect(Collectors.joining(" ", "handoff ", ""));
-  }
-
-  private static String quoteForShell(String word) {
-    return word.matches("[\\w./:@=+,-]+") ? word : "'" + word.replace("'", "'\\''") + "'";
   }
 }

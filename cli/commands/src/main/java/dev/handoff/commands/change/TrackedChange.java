@@ -64,7 +64,6 @@ public final class TrackedChange implements ClusterClient {
   private @Nullable String situation;
 
   private boolean isInterrupted;
-  private boolean hasReminded;
 
   /**
    * Prepares a change.
@@ -97,7 +96,6 @@ public final class TrackedChange implements ClusterClient {
   }
 
   private synchronized int reportError(Exception problem) {
-    remindOfConnectionOptions(String.valueOf(problem.getMessage()));
     int exitCode = Commands.printError(problem, running);
     Kind kind = problem instanceof ClusterClientException failed ? failed.kind() : null;
     // A refusal and invalid input have messages that already name the state and the next step.
@@ -107,18 +105,6 @@ public final class TrackedChange implements ClusterClient {
       running.getErr().println(describeNoChange());
     }
     return exitCode;
-  }
-
-  /**
-   * Prints a note, at most once, if a message suggests a command. The controller does not know how
-   * the operator has selected the target, so its suggestion alone could reach another cluster.
-   */
-  private synchronized void remindOfConnectionOptions(String message) {
-    String options = new CommandText(running).connectionOptions();
-    if (!hasReminded && !options.isEmpty() && message.contains("'handoff ")) {
-      hasReminded = true;
-      running.getErr().println("note: the commands that are suggested below also need " + options);
-    }
   }
 
   /** Prints the last line after Ctrl-C or SIGTERM. No request is sent afterwards. */
@@ -141,7 +127,6 @@ public final class TrackedChange implements ClusterClient {
     try {
       String reply = client.operate(command);
       setSituation(advice.afterAcceptance(command));
-      remindOfConnectionOptions(reply);
       return reply;
     } catch (ClusterClientException e) {
       if (e.kind() != Kind.OUTCOME_UNKNOWN) {

@@ -12,10 +12,13 @@ import dev.handoff.ui.ExitCode;
 import dev.handoff.ui.InvalidInputException;
 import dev.handoff.ui.client.ClusterClient;
 import dev.handoff.ui.help.OptionSection;
+import dev.handoff.ui.text.SuggestedCommands;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -89,6 +92,9 @@ public final class TargetOptions implements OptionSection {
 
   private final Map<String, String> environment;
   private final Installations installations;
+
+  /** The cluster of the spec that is being applied, if the directory selects another one. */
+  private @Nullable String clusterOfSpec;
 
   /** Creates the options with the given environment variables. */
   public TargetOptions(Map<String, String> environment, Installations installations) {
@@ -181,7 +187,12 @@ public final class TargetOptions implements OptionSection {
           .toRefusal();
     }
     Purpose purpose = isDryRun ? Purpose.READ : Purpose.CHANGE;
-    return connect(selectDeployment(purpose), spec.cluster(), purpose);
+    DeploymentSource source = selectDeployment(purpose);
+    String ofDirectory = source == null ? null : findDefaultCluster(source, Purpose.COMPLETE);
+    if (ofDirectory != null && !ofDirectory.equals(spec.cluster())) {
+      clusterOfSpec = spec.cluster();
+    }
+    return connect(source, spec.cluster(), purpose);
   }
 
   /**
@@ -202,6 +213,19 @@ public final class TargetOptions implements OptionSection {
   /** Returns the value of {@code --cluster}, or null if the option was not given. */
   public @Nullable String cluster() {
     return cluster;
+  }
+
+  /** Returns the options that another command needs to reach the same target from here. */
+  public SuggestedCommands suggestedCommands() {
+    Map<String, String> given = new LinkedHashMap<>();
+    given.put("--stack", Objects.toString(stack, ""));
+    given.put("--deployment", Objects.toString(deployment, ""));
+    given.put("--endpoint", Objects.toString(endpoint, ""));
+    given.put("--cloud", Objects.toString(cloud, ""));
+    given.put("--region", Objects.toString(region, ""));
+    given.put("--cluster", Objects.toString(cluster == null ? clusterOfSpec : cluster, ""));
+    given.values().removeIf(String::isEmpty);
+    return new SuggestedCommands(given);
   }
 
   private ClusterClient connectToSelectedCluster(Purpose purpose)

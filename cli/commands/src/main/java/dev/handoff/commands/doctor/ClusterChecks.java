@@ -1,7 +1,7 @@
 package dev.handoff.commands.doctor;
 
-import dev.handoff.config.Suggestion;
 import dev.handoff.commands.installation.Installation;
+import dev.handoff.config.Suggestion;
 import dev.handoff.controller.port.Addresses.Located;
 import dev.handoff.controller.port.Addresses.Place;
 import dev.handoff.controller.port.CloudUnavailableException;
@@ -12,6 +12,7 @@ import dev.handoff.controller.serving.Serving;
 import dev.handoff.controller.warning.OpenAlert;
 import dev.handoff.events.spec.BeatSpec;
 import dev.handoff.events.spec.ClusterSpec;
+import dev.handoff.ui.text.SuggestedCommands;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -114,8 +115,7 @@ final class ClusterChecks {
           var nodes = installation.channel().read(found.record().spec());
           firstReadings.put(name, new ClusterReading(found.record(), found.version(), nodes));
         }
-        case Reading.Absent _ ->
-results.accept(describeMissingCluster(name));
+        case Reading.Absent _ -> results.accept(describeMissingCluster(name));
         case Reading.Unreadable(String detail) ->
             results.accept(
                 Check.fail(
@@ -139,7 +139,8 @@ results.accept(describeMissingCluster(name));
               ? "handoff apply FILE"
               : "correct --cluster: " + Suggestion.describeAlternatives(name, others));
     } catch (CloudUnavailableException _) {
-      return Check.fail("clusters", problem, "check the name, or create it with 'handoff apply FILE'");
+      return Check.fail(
+          "clusters", problem, "check the name, or create it with 'handoff apply FILE'");
     }
   }
 
@@ -186,7 +187,7 @@ results.accept(describeMissingCluster(name));
             cliVersion,
             new BeatChecks.Readings(
                 reading.nodes(), secondReading, serverClock.get(), reading.writtenAt()))
-        .forEach(results);
+        .forEach(check -> reportForCluster(reading.spec(), check));
     checkFailoverReadiness(reading, serverClock);
   }
 
@@ -211,6 +212,18 @@ results.accept(describeMissingCluster(name));
     Instant now = Objects.requireNonNullElseGet(serverClock.get(), installation.time()::now);
     VerdictChecks.checkGroups(
             spec, new Serving(record, nodes, Serving.placesByAddress(located), now))
-        .forEach(results);
+        .forEach(check -> reportForCluster(spec, check));
+  }
+
+  /** Names the cluster in a check's commands, because the directory may select another one. */
+  private void reportForCluster(ClusterSpec spec, Check check) {
+    SuggestedCommands commands = SuggestedCommands.ofCluster(spec.cluster());
+    String fix = check.fix();
+    results.accept(
+        new Check(
+            check.area(),
+            check.outcome(),
+            commands.complete(check.found()),
+            fix == null ? null : commands.complete(fix)));
   }
 }

@@ -9,7 +9,10 @@ import dev.handoff.ui.InvalidInputException;
 import dev.handoff.ui.client.ClusterClient;
 import dev.handoff.ui.client.ClusterClientException;
 import dev.handoff.ui.dashboard.DashboardServer;
+import dev.handoff.ui.text.SuggestedCommands;
 import java.io.IOException;
+import java.util.LinkedHashMap;
+import java.util.Map;
 import java.util.concurrent.CountDownLatch;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -51,6 +54,7 @@ public final class DashboardCommand extends BaseCommand {
       }
       out().println(server.address());
       out().flush();
+      noteConnectionOptions(client);
       new CountDownLatch(1).await(); // Keep serving the dashboard until the process is stopped.
     } catch (InterruptedException e) {
       // Exit normally, because an interrupt is how a caller in the same process stops the
@@ -58,6 +62,19 @@ public final class DashboardCommand extends BaseCommand {
       Thread.currentThread().interrupt();
     }
     return ExitCode.DONE;
+  }
+
+  /** Names the options that the commands on the dashboard's pages need. */
+  private void noteConnectionOptions(ClusterClient client) {
+    Map<String, String> options = new LinkedHashMap<>(connection.suggestedCommands().options());
+    try {
+      if (client.coversSeveralClusters()) {
+        options.put("--cluster", "NAME");
+      }
+    } catch (ClusterClientException _) {
+      // The dashboard's first page shows this error.
+    }
+    new SuggestedCommands(options).formatNote().lines().forEach(err()::println);
   }
 
   /**

@@ -179,6 +179,7 @@ public final class StatusCommand extends BaseCommand {
     if (!notice.isEmpty()) {
       frame.add(notice);
     }
+    connection.suggestedCommands().formatNote().lines().forEach(frame::add);
     frame.addAll(lines);
     return frame;
   }

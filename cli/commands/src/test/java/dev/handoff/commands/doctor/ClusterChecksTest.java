@@ -3,6 +3,8 @@ package dev.handoff.commands.doctor;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.handoff.commands.SimulatedAccount;
+import dev.handoff.controller.evaluation.Operator;
+import dev.handoff.events.OperatorCommand;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -31,5 +33,21 @@ final class ClusterChecksTest {
 
     assertEquals(
         "correct --cluster: did you mean 'shop'? (allowed: api, shop)", results.getFirst().fix());
+  }
+
+  @Test
+  void aFixNamesTheClusterThatNeedsIt() {
+    new Operator(account.cluster("prod/api").ports())
+        .run("api", new OperatorCommand.Ban("web", "node-b", null, false));
+    checks.takeFirstReading(null, "viewer");
+
+    checks.checkHeartbeats(account::now);
+
+    assertEquals(
+        List.of("handoff clear web node-b --cluster api"),
+        results.stream()
+            .filter(check -> check.area().equals("failover") && check.fix() != null)
+            .map(Check::fix)
+            .toList());
   }
 }

@@ -6,6 +6,7 @@ import dev.handoff.ui.status.ClusterHealth.Problem;
 import dev.handoff.ui.status.ClusterView.GroupView;
 import dev.handoff.ui.text.AnsiColors;
 import dev.handoff.ui.text.Row;
+import dev.handoff.ui.text.SuggestedCommands;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumMap;
@@ -78,7 +79,12 @@ public final class ClusterListText {
     return new Entry(
         view.cluster(),
         health.level(),
-        problems.isEmpty() ? groupLocations : problems + " [" + groupLocations + "]");
+        problems.isEmpty()
+            ? groupLocations
+            : SuggestedCommands.ofCluster(view.cluster()).complete(problems)
+                + " ["
+                + groupLocations
+                + "]");
   }
 
   private static String describeGroupLocation(GroupView group) {

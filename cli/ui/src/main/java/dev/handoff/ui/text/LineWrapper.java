@@ -2,6 +2,8 @@ package dev.handoff.ui.text;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 
 /**
  * Wraps text at spaces. Picocli's wrapping is not used, because it also breaks at hyphens, which
@@ -9,10 +11,13 @@ import java.util.List;
  */
 public final class LineWrapper {
 
+  private static final Pattern SPACE_AFTER_WORD = Pattern.compile("(?<=\\S) ");
+
   private LineWrapper() {}
 
   /**
-   * Wraps text at spaces. A long word is never split, so commands and addresses can be copied.
+   * Wraps text at spaces. A long word or a suggested command is never split, so that it can be
+   * copied.
    *
    * @param firstLinePrefix prefix of the first line
    * @param continuationPrefix prefix of the other lines
@@ -23,7 +28,7 @@ public final class LineWrapper {
     List<String> lines = new ArrayList<>();
     StringBuilder line = new StringBuilder(firstLinePrefix);
     boolean atLineStart = true;
-    for (String word : text.split("(?<=\\S) ", -1)) {
+    for (String word : splitIntoWords(text)) {
       if (!atLineStart && line.length() + 1 + word.length() > width) {
         lines.add(line.toString().stripTrailing());
         line = new StringBuilder(continuationPrefix);
@@ -35,5 +40,20 @@ public final class LineWrapper {
     }
     lines.add(line.toString().stripTrailing());
     return lines;
+  }
+
+  /** Splits the text at each space that follows a word, except inside a suggested command. */
+  private static List<String> splitIntoWords(String text) {
+    List<MatchResult> commands = SuggestedCommands.COMMAND.matcher(text).results().toList();
+    List<String> words = new ArrayList<>();
+    int start = 0;
+    for (MatchResult space : SPACE_AFTER_WORD.matcher(text).results().toList()) {
+      if (commands.stream().noneMatch(c -> c.start() < space.start() && space.start() < c.end())) {
+        words.add(text.substring(start, space.start()));
+        start = space.end();
+      }
+    }
+    words.add(text.substring(start));
+    return words;
   }
 }
