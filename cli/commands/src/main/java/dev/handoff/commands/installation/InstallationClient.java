@@ -394,8 +394,7 @@ public final class InstallationClient implements ClusterClient {
   private static ClusterClientException unknownClusterError(String cluster, List<String> all) {
     return new ClusterClientException(
         all.isEmpty()
-            ? "there is no cluster '%s' yet; 'handoff apply cluster.yaml' creates it"
-                .formatted(cluster)
+            ? "there is no cluster '%s' yet; 'handoff apply FILE' creates it".formatted(cluster)
             : "there is no cluster '%s': %s (--cluster NAME chooses one, and so does a cluster's directory)"
                 .formatted(cluster, Suggestion.describeAlternatives(cluster, all)),
         true);
