@@ -71,7 +71,8 @@ record VendorFolder(Path home, Path project, Path vendorDirectory) {
    *
    * @return a note for each artifact that this CLI lacks. Unless the list is empty, nothing was
    *     changed
-   * @throws InvalidInputException if the directory is no project, or a file cannot be copied
+   * @throws InvalidInputException if the directory is no project, is shared with a project of
+   *     another kind, or a file cannot be copied
    * @throws IOException if the project cannot be read, or the staging directory cannot be removed
    */
   List<String> upgrade() throws InvalidInputException, IOException {
@@ -93,6 +94,7 @@ record VendorFolder(Path home, Path project, Path vendorDirectory) {
       List<String> missing = new ArrayList<>(next.copyFiles(cloud));
       missing.addAll(next.vendorBeacons().copyPackages(kinds));
       if (missing.isEmpty()) {
+        requireNoFilesOfOtherProjects(next);
         missing.addAll(vendorBeacons().describeLostRuntimes(next.vendorBeacons()));
       }
       if (missing.isEmpty()) {
@@ -107,6 +109,23 @@ record VendorFolder(Path home, Path project, Path vendorDirectory) {
     } finally {
       restoreAfterUnfinishedExchange();
       deleteStagingDirectory();
+    }
+  }
+
+  /**
+   * Refuses to replace the target of a symbolic link that also serves a project of another kind. An
+   * upgrade copies only this project's modules or template, so the other project would lose its
+   * own.
+   */
+  private void requireNoFilesOfOtherProjects(VendorFolder next) throws InvalidInputException {
+    for (String part : List.of("template.yaml", "terraform/aws", "terraform/oci")) {
+      if (Files.isSymbolicLink(project.resolve(NAME))
+          && Files.exists(vendorDirectory.resolve(part))
+          && !Files.exists(next.vendorDirectory.resolve(part))) {
+        throw new InvalidInputException(
+            "vendor links to %s, whose %s belongs to another kind of project and would be lost, so nothing was changed; replace the link with a copy of its target, and run the command again"
+                .formatted(vendorDirectory.toAbsolutePath().normalize(), part));
+      }
     }
   }
 

@@ -200,6 +200,19 @@ final class VendorFolderTest {
   }
 
   @Test
+  void anUpgradeRefusesALinkWhoseTargetAlsoServesAnotherKindOfProject(@TempDir Path shared)
+      throws Exception {
+    createProject("--cloud=aws");
+    Path target = Files.move(project.resolve("vendor"), shared.resolve("handoff"));
+    Files.createSymbolicLink(project.resolve("vendor"), target);
+    Path template = Files.createFile(target.resolve("template.yaml"));
+
+    assertThrows(InvalidInputException.class, () -> init("--upgrade"));
+
+    assertTrue(Files.exists(template));
+  }
+
+  @Test
   void anOracleProjectThatHasLostItsModulesGetsThoseOfOracle() throws Exception {
     createProject("--cloud=oci");
     Files.move(project.resolve("vendor/terraform"), project.resolve("lost"));
