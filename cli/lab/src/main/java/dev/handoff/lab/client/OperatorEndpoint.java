@@ -6,6 +6,7 @@ import dev.handoff.events.OperatorCommand;
 import dev.handoff.events.json.Json;
 import dev.handoff.events.json.MalformedMessageException;
 import dev.handoff.lab.Lab;
+import dev.handoff.ui.client.ClusterClientException;
 import dev.handoff.ui.http.LocalHttpServer;
 import dev.handoff.ui.http.LocalHttpServer.Reply;
 import dev.handoff.ui.http.LocalHttpServer.Request;
@@ -139,7 +140,13 @@ public final class OperatorEndpoint {
     String group = request.path();
     return lab.explain(group)
         .map(answer -> Reply.json(Json.write(answer)))
-        .orElse(Reply.refused(HTTP_REFUSED, "there is no group or resource '" + group + "'"));
+        .orElseGet(() -> Reply.refused(HTTP_REFUSED, describeUnknownGroup(group)));
+  }
+
+  private String describeUnknownGroup(String group) {
+    return lab.record()
+        .map(record -> ClusterClientException.ofUnknownGroup(record.spec(), group).getMessage())
+        .orElse("there is no group or resource '" + group + "'");
   }
 
   private Reply handleHistoryRequest(Request request) {
