@@ -276,7 +276,7 @@ public final class Host {
   }
 
   /**
-   * * Closes, in the background, the TCP connections of an address that has moved to another node.
+   * Closes, in the background, the TCP connections of an address that has moved to another node.
    *
    * @param link sends a datagram to the named node without blocking
    * @param log receives the number of connections to close, and each failure

@@ -56,7 +56,7 @@ public final class SystemdDriver implements ServiceDriver {
   private volatile @Nullable Map<String, ClusterUnits.Use> managedUnits;
 
   /**
-   * * Creates a driver that watches running units.
+   * Creates a driver that watches running units.
    *
    * @param systemctl the name or path of the {@code systemctl} executable
    * @param units writes the drop-ins of the managed units
@@ -305,7 +305,7 @@ public final class SystemdDriver implements ServiceDriver {
   }
 
   /**
-   * * Restarts any failed socket, timer or path units that trigger the given unit. A socket unit
+   * Restarts any failed socket, timer or path units that trigger the given unit. A socket unit
    * fails when it cannot start its service, as happens on a backup node, but is needed again when
    * the node becomes the owner.
    */

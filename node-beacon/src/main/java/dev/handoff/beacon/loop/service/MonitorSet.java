@@ -152,7 +152,7 @@ public final class MonitorSet {
   }
 
   /**
-   * * Sets the checks that have not passed on any node yet, whose failures are ignored. If a check
+   * Sets the checks that have not passed on any node yet, whose failures are ignored. If a check
    * has only failed here but has now passed on another node, it runs again immediately, because its
    * failures are no longer ignored.
    */
@@ -473,9 +473,9 @@ public final class MonitorSet {
   }
 
   /**
-   * * Returns the outcome, but replaces a failure with "unknown" if the check has never passed on
-   * any node. Otherwise a mistake in the spec, such as a wrong port, would restart working services
-   * on every node.
+   * Returns the outcome, but replaces a failure with "unknown" if the check has never passed on any
+   * node. Otherwise a mistake in the spec, such as a wrong port, would restart working services on
+   * every node.
    */
   private TaskResult ignoreFailureIfNeverPassed(MonitorState state, TaskResult outcome) {
     if (outcome instanceof TaskResult.Failed failed && hasNeverPassedOnAnyNode(state)) {

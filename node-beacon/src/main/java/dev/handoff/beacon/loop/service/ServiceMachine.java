@@ -140,7 +140,7 @@ public final class ServiceMachine {
   }
 
   /**
-   * * Returns whether the service is running and {@linkplain Health#isServing can serve clients}.
+   * Returns whether the service is running and {@linkplain Health#isServing can serve clients}.
    * Also returns true for a newly added service that has failed and never worked, because its group
    * does not depend on it.
    */
