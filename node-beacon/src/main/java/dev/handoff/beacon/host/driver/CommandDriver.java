@@ -12,6 +12,8 @@ import dev.handoff.events.spec.Service;
 import dev.handoff.events.spec.ServiceType;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -23,6 +25,13 @@ public final class CommandDriver implements ServiceDriver {
 
   private final StateDirectory state;
   private final AllowedCommands commands;
+
+  /**
+   * The names of the services whose stop command was killed, and that have since been found neither
+   * stopped nor healthy. A retry of the stop may fail at once, because the server has closed its
+   * port, and must not pass for the stop of a crashed server.
+   */
+  private final Set<String> servicesWithKilledStop = ConcurrentHashMap.newKeySet();
 
   public CommandDriver(StateDirectory state, AllowedCommands commands) {
     this.state = state;
@@ -48,7 +57,13 @@ public final class CommandDriver implements ServiceDriver {
   private InspectionResult inspect(Service service, @Nullable Duration sinceStart, Task task)
       throws InterruptedException {
     return switch (commands.run(commandSpecOf(service).monitor(), task)) {
-      case Result.Exited r when r.code() == 0 || (r.code() != NOT_RUNNING && sinceStart != null) ->
+      case Result.Exited r when r.code() == 0 -> new InspectionResult.Runs(sinceStart);
+      case Result.Exited r when r.code() == NOT_RUNNING -> {
+        servicesWithKilledStop.remove(service.name());
+        yield InspectionResult.IsStopped.withoutFindings();
+      }
+      case Result.Exited _
+          when sinceStart != null || servicesWithKilledStop.contains(service.name()) ->
           new InspectionResult.Runs(sinceStart);
       // Treat the other failures as stopped, because many scripts exit with 1 instead of the
       // standard 7 for "not running". A later start shows whether the service works.
@@ -74,38 +89,42 @@ public final class CommandDriver implements ServiceDriver {
    * stopped, and has the stop timeout to do so.
    *
    * <p>Any failure of the monitor is then enough, because many scripts fail to stop a server that
-   * has crashed. Only if the stop command was killed must the monitor report "not running", because
-   * a server whose shutdown hangs fails its monitor too. That holds even if the command exits with
-   * 0, as a script may when its child is killed before it.
+   * has crashed. Only after a stop command was killed must the monitor report "not running",
+   * because a server whose shutdown hangs fails its monitor too. That holds even if the command
+   * exits with 0, as a script may when its child is killed before it.
    */
   @Override
   public TaskResult stop(Service service, Task task) throws InterruptedException {
     TaskResult outcome = toTaskResult(commands.run(commandSpecOf(service).stop(), task));
-    boolean stopWasKilled = task.isKilled();
-    if (outcome instanceof TaskResult.Ok && !stopWasKilled) {
-      return outcome;
+    boolean wasKilled = task.isKilled();
+    if (wasKilled) {
+      servicesWithKilledStop.add(service.name());
     }
-    boolean isStopped =
-        Task.runWithTimeout(
-            service.stopTimeout(),
-            check ->
-                commands.run(commandSpecOf(service).monitor(), check)
-                        instanceof Result.Exited monitor
-                    && (monitor.code() == NOT_RUNNING
-                        || (monitor.code() != 0 && !stopWasKilled && !check.isKilled())));
-    if (isStopped) {
+    if ((outcome instanceof TaskResult.Ok && !wasKilled) || monitorProvesStop(service)) {
+      servicesWithKilledStop.remove(service.name());
       return TaskResult.OK;
     }
     return outcome instanceof TaskResult.Ok ? TaskResult.Failed.of("was killed") : outcome;
   }
 
+  private boolean monitorProvesStop(Service service) throws InterruptedException {
+    boolean mayHang = servicesWithKilledStop.contains(service.name());
+    return Task.runWithTimeout(
+        service.stopTimeout(),
+        check ->
+            commands.run(commandSpecOf(service).monitor(), check) instanceof Result.Exited monitor
+                && (monitor.code() == NOT_RUNNING
+                    || (monitor.code() != 0 && !mayHang && !check.isKilled())));
+  }
+
   @Override
   public TaskResult check(Service service, Task task) throws InterruptedException {
     return switch (commands.run(commandSpecOf(service).monitor(), task)) {
-      case Result.Exited r ->
-          r.code() == 0
-              ? new TaskResult.Ok(r.warning())
-              : TaskResult.Failed.of("monitor " + r.describe());
+      case Result.Exited r when r.code() == 0 -> {
+        servicesWithKilledStop.remove(service.name());
+        yield new TaskResult.Ok(r.warning());
+      }
+      case Result.Exited r -> TaskResult.Failed.of("monitor " + r.describe());
       case Result.NotRun r -> new TaskResult.Unknown("monitor cannot be run: " + r.reason());
     };
   }

@@ -23,6 +23,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests command services. A flag file stands in for the service. */
 class CommandDriverTest {
@@ -108,6 +109,19 @@ class CommandDriverTest {
     TaskResult result = driver.stop(commands("true", "exec sleep 1000", "exit " + code), killed);
 
     assertEquals(stopped ? TaskResult.OK : TaskResult.Failed.of("killed by SIGKILL"), result);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aKilledStopIsRememberedUntilTheServiceIsHealthyAgain(boolean recovers) throws Exception {
+    Task killed = new Task(1);
+    killed.kill();
+    driver.stop(commands("true", "exec sleep 1000", "exit 1"), killed);
+    driver.check(commands("true", "true", recovers ? "exit 0" : "exit 1"), new Task(2));
+
+    TaskResult retry = driver.stop(commands("true", "exit 1", "exit 1"), new Task(3));
+
+    assertEquals(recovers ? TaskResult.OK : TaskResult.Failed.of("exited with 1"), retry);
   }
 
   @Test
