@@ -204,6 +204,12 @@ public final class Host {
     }
     InspectionResult result =
         action.recheck() ? driver.recheck(service, task) : driver.inspect(service, task);
+    if (result instanceof InspectionResult.IsStopped
+        && hasStartCommand(service)
+        && !task.isKilled()) {
+      // Forget the last start, because an operator may have stopped the service in maintenance.
+      state.clearStartCommandPid(service.name());
+    }
     return result instanceof InspectionResult.IsStopped
         ? new InspectionResult.IsStopped(
             backupChecks.findStartObstacle(service, driver, System.nanoTime()),

@@ -63,8 +63,12 @@ public final class CommandDriver implements ServiceDriver {
         yield InspectionResult.IsStopped.withoutFindings();
       }
       case Result.Exited _
-          when sinceStart != null || servicesWithKilledStop.contains(service.name()) ->
-          new InspectionResult.Runs(sinceStart);
+          when sinceStart != null
+              || servicesWithKilledStop.contains(
+                  service
+                      .name()) -> // Give no age if the monitor has passed since the start, because
+          // the start is then over.
+          new InspectionResult.Runs(state.hasPassedSinceStart(service.name()) ? null : sinceStart);
       // Treat the other failures as stopped, because many scripts exit with 1 instead of the
       // standard 7 for "not running". A later start shows whether the service works.
       case Result.Exited _ -> InspectionResult.IsStopped.withoutFindings();
@@ -122,6 +126,7 @@ public final class CommandDriver implements ServiceDriver {
     return switch (commands.run(commandSpecOf(service).monitor(), task)) {
       case Result.Exited r when r.code() == 0 -> {
         servicesWithKilledStop.remove(service.name());
+        state.recordPassSinceStart(service.name());
         yield new TaskResult.Ok(r.warning());
       }
       case Result.Exited r -> TaskResult.Failed.of("monitor " + r.describe());

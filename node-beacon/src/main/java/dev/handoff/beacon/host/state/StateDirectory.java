@@ -40,6 +40,8 @@ import org.jspecify.annotations.Nullable;
  *       running; kill these groups to stop them;
  *   <li>{@code services/NAME.start}: the process of the last start action of a command or OCF
  *       service, in the same format, until the service has been stopped;
+ *   <li>{@code services/NAME.passed}: exists if the monitor of a command service has passed since
+ *       that start;
  *   <li>{@code logs/NAME.log}: service output;
  *   <li>{@code keep-services}: if it exists at shutdown, the beacon leaves all services running,
  *       sends no heartbeat to announce that it is leaving, and removes the file. Used to replace
@@ -277,6 +279,7 @@ public final class StateDirectory implements AutoCloseable {
     SupervisedPid timed =
         pid.startedTicks() == 0 ? new SupervisedPid(pid.pid(), ProcessStat.nowTicks()) : pid;
     try {
+      Files.deleteIfExists(passFile(service));
       Files.writeString(startCommandPidFile(service), timed.toPidFileText());
     } catch (IOException _) {
       // Let the start continue without the pid file. If the beacon restarts during the start, the
@@ -312,6 +315,28 @@ public final class StateDirectory implements AutoCloseable {
     } catch (IOException _) {
       // Ignore the failed deletion. At worst, a restarted beacon stops the service once more.
     }
+  }
+
+  /**
+   * Records that the monitor of a command service has passed since its last start. Does nothing if
+   * the directory was opened read-only.
+   */
+  public void recordPassSinceStart(String service) {
+    try {
+      if (lockFile != null && !hasPassedSinceStart(service)) {
+        Files.createFile(passFile(service));
+      }
+    } catch (IOException _) {
+      // Ignore the failed write. At worst, a restarted beacon waits for the start timeout.
+    }
+  }
+
+  public boolean hasPassedSinceStart(String service) {
+    return Files.exists(passFile(service));
+  }
+
+  private Path passFile(String service) {
+    return ConfinedPaths.resolveInside(pidFolder(), service + ".passed");
   }
 
   private Path startCommandPidFile(String service) {

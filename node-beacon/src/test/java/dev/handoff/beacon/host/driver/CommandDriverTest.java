@@ -6,12 +6,14 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.handoff.beacon.Plans;
 import dev.handoff.beacon.host.exec.AllowedCommands;
+import dev.handoff.beacon.host.exec.SupervisedPid;
 import dev.handoff.beacon.host.exec.Task;
 import dev.handoff.beacon.host.state.StateDirectory;
 import dev.handoff.beacon.loop.message.InspectionResult;
 import dev.handoff.beacon.loop.message.TaskResult;
 import dev.handoff.events.spec.Service;
 import dev.handoff.events.spec.ServiceType;
+import dev.handoff.testing.LinuxOnly;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -138,6 +140,23 @@ class CommandDriverTest {
     assertEquals(
         TaskResult.Failed.of("exited with 1"),
         driver.stop(commands("true", "exit 1", "exec sleep 1000"), new Task(1)));
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  @LinuxOnly
+  void aFailingServiceMayBeStartingOnlyIfItsMonitorHasNotPassedYet(boolean passed)
+      throws Exception {
+    driver.check(commands("true", "true", "exit 0"), new Task(1));
+    state.recordStartCommandPid("web", SupervisedPid.of(ProcessHandle.current().pid()));
+    driver.check(commands("true", "true", passed ? "exit 0" : "exit 1"), new Task(2));
+
+    var runs =
+        assertInstanceOf(
+            InspectionResult.Runs.class,
+            driver.inspect(commands("true", "true", "exit 1"), new Task(3)));
+
+    assertEquals(passed, runs.age() == null);
   }
 
   @Test
