@@ -66,12 +66,12 @@ class ExternalServiceTest {
   }
 
   @Test
-  void aFailingCheckKeepsItsIntervalWhenTheBeaconStarts() {
+  void aFailingCheckIsRepeatedWithGrowingPausesWhenTheBeaconStarts() {
     LoopHarness world = restartedWhileFailing(Plans.everywhere(checkedOnceAMinute()));
 
     world.run(A_WHILE);
 
-    assertEquals(2, world.actions(Action.RunMonitor.class).size());
+    assertEquals(3, world.actions(Action.RunMonitor.class).size()); // After 0, 2 and 6 s.
     assertEquals(1, world.report("db").failures());
   }
 
@@ -110,7 +110,7 @@ class ExternalServiceTest {
     world.service("db").runs = false; // What the inspection of an external service always finds.
     world.done.clear();
     world.restartBeacon();
-    world.run(Duration.ofSeconds(2));
+    world.run(Duration.ofSeconds(1));
     return world;
   }
 }

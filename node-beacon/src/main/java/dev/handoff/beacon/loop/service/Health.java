@@ -119,9 +119,8 @@ final class Health {
     verifyingSinceNanos = nowNanos;
     monitors.startVerifying(spec.monitors(), nowNanos);
     if (isExternal(spec) && spec.runs() == Service.Runs.EVERYWHERE) {
-      // Nothing was started and no takeover waits, and a check may be costly or have side effects.
-      Duration shortlyBeforeTimeout = spec.startTimeout().multipliedBy(3).dividedBy(4);
-      monitors.keepOwnIntervals(Nanos.after(nowNanos, shortlyBeforeTimeout));
+      // Nothing was started, and a check may be costly or have side effects.
+      monitors.backOffFrom(nowNanos);
     }
   }
 

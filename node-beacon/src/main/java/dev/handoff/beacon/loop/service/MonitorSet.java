@@ -31,6 +31,9 @@ public final class MonitorSet {
   /** Monitor interval while a failed service waits for its restart. */
   static final Duration RECOVERY_INTERVAL = Duration.ofSeconds(1);
 
+  /** The first pause between the failing checks of a service that nothing has started. */
+  static final Duration FIRST_BACKOFF = Duration.ofSeconds(2);
+
   /** The result of one run of a monitor. */
   record MonitorResult(Monitor monitor, TaskResult outcome) {
     /**
@@ -59,8 +62,8 @@ public final class MonitorSet {
    */
   private @Nullable Duration fastPollInterval;
 
-  /** The time of the extra run of {@link #keepOwnIntervals}, or null if that does not apply. */
-  private @Nullable Long extraRunNanos;
+  /** When {@link #backOffFrom} began to apply, or null if it does not. */
+  private @Nullable Long backoffStartNanos;
 
   /** The time at which the latest warm-up ends; see {@link #allowWarmUpUntil}. */
   private long warmUpEndNanos;
@@ -72,16 +75,16 @@ public final class MonitorSet {
         monitorStates.add(
             new MonitorState(monitor, Nanos.after(nowNanos, monitor.startDelayOrZero()))));
     fastPollInterval = VERIFYING_INTERVAL;
-    extraRunNanos = null;
+    backoffStartNanos = null;
   }
 
   /**
-   * Makes the verification repeat a failing monitor at the monitor's own interval, and once more at
-   * the given time. Without that run, one failed check could decide the verification if the
-   * interval is longer than the start timeout.
+   * Makes the verification repeat a failing monitor after {@link #FIRST_BACKOFF}, and then after
+   * pauses that double up to the monitor's own interval. With that interval alone, one failed check
+   * could decide the verification, and after a boot the group would wait for a whole interval.
    */
-  void keepOwnIntervals(long extraRunAtNanos) {
-    extraRunNanos = extraRunAtNanos;
+  void backOffFrom(long nowNanos) {
+    backoffStartNanos = nowNanos;
   }
 
   /** Polls a service that has failed, until its monitors pass again. */
@@ -455,11 +458,10 @@ public final class MonitorSet {
           fastPollInterval.equals(RECOVERY_INTERVAL)
               ? Nanos.after(nowNanos, interval)
               : Nanos.NEVER;
-    } else if (extraRunNanos != null) {
+    } else if (backoffStartNanos != null) {
+      long pauseNanos = state.lastRunStartNanos - backoffStartNanos + Nanos.of(FIRST_BACKOFF);
       state.nextRunNanos =
-          Math.min(
-              Nanos.after(state.lastRunStartNanos, interval),
-              state.lastRunStartNanos < extraRunNanos ? extraRunNanos : Nanos.NEVER);
+          Nanos.after(state.lastRunStartNanos, Math.min(Nanos.of(interval), pauseNanos));
     } else {
       long delayNanos = Math.min(Nanos.of(interval), Nanos.of(fastPollInterval));
       state.nextRunNanos = Nanos.after(nowNanos, delayNanos);
