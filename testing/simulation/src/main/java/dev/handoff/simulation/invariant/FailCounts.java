@@ -51,7 +51,7 @@ final class FailCounts {
 
   /**
    * Returns how many of the service's failures the orders have cleared. Orders for an earlier boot
-   * of the node clear nothing.
+   * of the node clear nothing. Groups that share the service each repeat the same number.
    */
   private static long countClearedFailures(
       String service, @Nullable Beat beat, @Nullable Orders orders) {
@@ -59,7 +59,8 @@ final class FailCounts {
         ? 0
         : orders.orders().stream()
             .mapToLong(order -> order.forgiven().getOrDefault(service, 0L))
-            .sum();
+            .max()
+            .orElse(0);
   }
 
   /** Returns the service's fail-count now, which is 0 if it has none. */

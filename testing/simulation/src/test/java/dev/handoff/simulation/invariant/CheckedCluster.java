@@ -195,12 +195,12 @@ final class CheckedCluster {
     orders(node, "boot", version, Order.forWholeGroup("web", epoch, role, Map.of()));
   }
 
-  void orders(String node, String boot, long revision, Order order) {
+  void orders(String node, String boot, long revision, Order... orders) {
     see(
         new Fact.OrdersStored(
             "shop",
             node,
-            new Orders("web", "", revision, boot, "plan", List.of(order), null, false),
+            new Orders("web", "", revision, boot, "plan", List.of(orders), null, false),
             view()));
   }
 

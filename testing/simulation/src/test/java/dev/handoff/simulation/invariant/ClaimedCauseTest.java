@@ -78,6 +78,20 @@ class ClaimedCauseTest {
   }
 
   @Test
+  void failuresThatTheOrdersOfTwoGroupsClearAreSubtractedOnce() {
+    cluster.fails("node-a", 2, null);
+    cluster.orders(
+        "node-a",
+        "boot",
+        cluster.version,
+        Order.forWholeGroup("web", 2, Role.ACTIVE, Map.of("httpd", 1L)),
+        Order.forWholeGroup("api", 2, Role.ACTIVE, Map.of("httpd", 1L)));
+    cluster.nowNanos = LONG_AFTER;
+
+    assertEquals(List.of(), begins(new Cause.ServiceFailed("httpd", "node-a", 1, 1)));
+  }
+
+  @Test
   void aMoveToABetterNodeAfterALongQuietTimeIsReported() {
     cluster.nowNanos = LONG_AFTER;
     assertReported(
