@@ -1,5 +1,7 @@
 package dev.handoff.config;
 
+import dev.handoff.events.spec.ClusterSpec;
+import dev.handoff.events.spec.GroupSpec;
 import java.util.Collection;
 import java.util.List;
 import java.util.Locale;
@@ -33,6 +35,15 @@ public final class Suggestion {
     return findNearest(word, candidates)
         .map(best -> "did you mean '" + best + "'? (" + allowedText + ")")
         .orElse(allowedText);
+  }
+
+  /** Returns the error message for a name that does not select exactly one group of the spec. */
+  public static String describeUnknownGroup(ClusterSpec spec, String name) {
+    List<String> groups = spec.groupsOf(name).stream().map(GroupSpec::name).toList();
+    return groups.size() > 1
+        ? "%s is in several groups; name one of them: %s".formatted(name, String.join(", ", groups))
+        : "there is no group or resource '%s': %s"
+            .formatted(name, describeAlternatives(name, spec.groupAndResourceNames()));
   }
 
   /**

@@ -1,12 +1,12 @@
 package dev.handoff.lab.client;
 
+import dev.handoff.config.Suggestion;
 import dev.handoff.controller.evaluation.Operator;
 import dev.handoff.controller.port.CloudUnavailableException;
 import dev.handoff.events.OperatorCommand;
 import dev.handoff.events.json.Json;
 import dev.handoff.events.json.MalformedMessageException;
 import dev.handoff.lab.Lab;
-import dev.handoff.ui.client.ClusterClientException;
 import dev.handoff.ui.http.LocalHttpServer;
 import dev.handoff.ui.http.LocalHttpServer.Reply;
 import dev.handoff.ui.http.LocalHttpServer.Request;
@@ -145,7 +145,7 @@ public final class OperatorEndpoint {
 
   private String describeUnknownGroup(String group) {
     return lab.record()
-        .map(record -> ClusterClientException.ofUnknownGroup(record.spec(), group).getMessage())
+        .map(record -> Suggestion.describeUnknownGroup(record.spec(), group))
         .orElse("there is no group or resource '" + group + "'");
   }
 

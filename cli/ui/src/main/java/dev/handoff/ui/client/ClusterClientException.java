@@ -2,9 +2,7 @@ package dev.handoff.ui.client;
 
 import dev.handoff.config.Suggestion;
 import dev.handoff.events.spec.ClusterSpec;
-import dev.handoff.events.spec.GroupSpec;
 import dev.handoff.ui.ExitCode;
-import java.util.List;
 import picocli.CommandLine.IExitCodeGenerator;
 
 /** A request to the controller failed. */
@@ -43,15 +41,7 @@ public final class ClusterClientException extends Exception implements IExitCode
 
   /** Returns the refusal of a name that does not select exactly one group of the spec. */
   public static ClusterClientException ofUnknownGroup(ClusterSpec spec, String name) {
-    List<String> groups = spec.groupsOf(name).stream().map(GroupSpec::name).toList();
-    return new ClusterClientException(
-        groups.size() > 1
-            ? "%s is in several groups; name one of them: %s"
-                .formatted(name, String.join(", ", groups))
-            : "there is no group or resource '%s': %s"
-                .formatted(
-                    name, Suggestion.describeAlternatives(name, spec.groupAndResourceNames())),
-        Kind.REFUSED);
+    return new ClusterClientException(Suggestion.describeUnknownGroup(spec, name), Kind.REFUSED);
   }
 
   public Kind kind() {

@@ -146,17 +146,7 @@ final class Request {
   }
 
   Refused refuseUnknownGroup(String name) {
-    List<String> matchingGroups =
-        record().spec().groupsOf(name).stream().map(GroupSpec::name).toList();
-    if (!matchingGroups.isEmpty()) {
-      return new Refused(
-          "%s is in several groups; name one of them: %s"
-              .formatted(name, String.join(", ", matchingGroups)));
-    }
-    List<String> names = record().spec().groupAndResourceNames();
-    return new Refused(
-        "there is no group or resource '%s': %s"
-            .formatted(name, Suggestion.describeAlternatives(name, names)));
+    return new Refused(Suggestion.describeUnknownGroup(record().spec(), name));
   }
 
   Refused refuseUnknownNode(String name) {
