@@ -240,6 +240,20 @@ class ServiceLifeTest extends SingleNodeCase {
     assertNeverReportedAsStoppedWhileAlive();
   }
 
+  /** Neither the failing stop nor the monitor can prove that the server has ended meanwhile. */
+  @Test
+  void aCommandServiceIsStartedAgainAfterAStopWithoutProof() throws Exception {
+    serve(server(Type.COMMAND, Service.Runs.ACTIVE));
+    takes("stopping", 9999);
+    order(Role.BACKUP);
+    await(Progress.STOP_FAILED);
+    node.sh("touch /srv/refuse; pkill -9 -x server");
+
+    order(Role.ACTIVE);
+
+    assertServesAfterStarts(2);
+  }
+
   private static Service server(Type type, Service.Runs runs) {
     Monitor.Check check =
         type == Type.COMMAND

@@ -56,15 +56,18 @@ public final class CommandDriver implements ServiceDriver {
 
   private InspectionResult inspect(Service service, @Nullable Duration sinceStart, Task task)
       throws InterruptedException {
-    boolean mayBeAlive = sinceStart != null || servicesWithKilledStop.contains(service.name());
     return switch (commands.run(commandSpecOf(service).monitor(), task)) {
       case Result.Exited r when r.code() == 0 -> new InspectionResult.Runs(sinceStart);
       case Result.Exited r when r.code() == NOT_RUNNING -> {
         servicesWithKilledStop.remove(service.name());
         yield InspectionResult.IsStopped.withoutFindings();
       }
+      // The server may still be shutting down. That keeps other nodes from starting the service,
+      // but this node may run its start command, or it could never serve again.
+      case Result.Exited _ when servicesWithKilledStop.contains(service.name()) ->
+          new InspectionResult.InTransition();
       // Give no age if the monitor has passed since the start, because the start is then over.
-      case Result.Exited _ when mayBeAlive ->
+      case Result.Exited _ when sinceStart != null ->
           new InspectionResult.Runs(state.hasPassedSinceStart(service.name()) ? null : sinceStart);
       // Treat the other failures as stopped, because many scripts exit with 1 instead of the
       // standard 7 for "not running". A later start shows whether the service works.

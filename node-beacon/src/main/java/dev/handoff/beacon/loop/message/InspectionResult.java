@@ -33,8 +33,8 @@ public sealed interface InspectionResult {
   }
 
   /**
-   * A supervisor such as systemd is starting or stopping the service. The beacon may request a
-   * start or a stop without waiting for the supervisor to finish.
+   * The service is neither running nor known to be stopped, for example because systemd is starting
+   * or stopping it. The beacon may request a start or a stop without waiting for that to finish.
    */
   record InTransition() implements InspectionResult {}
 
