@@ -7,6 +7,7 @@ import dev.handoff.beacon.config.ConfigResult;
 import dev.handoff.beacon.host.Transports;
 import dev.handoff.beacon.host.monitor.HostHeader;
 import dev.handoff.beacon.host.state.StateDirectory;
+import dev.handoff.beacon.host.systemd.ClusterUnits;
 import dev.handoff.beacon.linux.MemoryLock;
 import dev.handoff.beacon.log.BeaconLog;
 import dev.handoff.beacon.metrics.MetricsSocket;
@@ -167,8 +168,19 @@ public final class BeaconMain {
     };
   }
 
+  /**
+   * Opens the state directory. Under systemd, its runtime directory is in {@code /run}, which is in
+   * memory, because a disk that is full, read-only or hung must not hold up a lease or a stop.
+   */
+  private static StateDirectory openStateDirectory(Path root) throws IOException {
+    Path run = Path.of("/run");
+    return ClusterUnits.isStartedBySystemd(run, System.getenv()) && Files.isWritable(run)
+        ? StateDirectory.open(root, run.resolve("handoff"))
+        : StateDirectory.open(root);
+  }
+
   private static int runBeacon(BeaconConfig fileConfig, Logger log) {
-    try (StateDirectory state = StateDirectory.open(fileConfig.stateDirectory())) {
+    try (StateDirectory state = openStateDirectory(fileConfig.stateDirectory())) {
       PoolInstance poolMember =
           fileConfig.node().equals(BeaconConfig.AUTO)
               ? new PoolInstance(Objects.requireNonNull(fileConfig.ec2Metadata()), log)

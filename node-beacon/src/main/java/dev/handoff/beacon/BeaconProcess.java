@@ -88,7 +88,7 @@ public final class BeaconProcess {
     this.link = new LinkSocket(self, config.link(), events::add, relay::offer, log);
     this.addressLifetimes = new AddressLifetimes(() -> System.nanoTime() + clockOffsetNanos, log);
     this.killTimer = new KillTimer(state, bootId, System.getenv(), clock::toUptimeNanos, log);
-    this.failureFile = new FailureFile(killTimer.runtimeDirectory(), bootId);
+    this.failureFile = new FailureFile(state.runtimeDirectory(), bootId);
     this.watchdog = Watchdog.fromEnvironment(System.getenv(), ProcessHandle.current().pid(), log);
     this.clockOffsetNanos = clock.nowNanos() - System.nanoTime();
   }

@@ -111,25 +111,12 @@ public final class KillTimer {
       Map<String, String> environment,
       LongUnaryOperator toUptime,
       Logger log) {
-    Path run = Path.of("/run");
-    this.underSystemd = ClusterUnits.isStartedBySystemd(run, environment);
-    // Under systemd, keep the lease file in /run, which is in memory, because a disk may be full,
-    // read-only or hung.
-    this.leaseFile =
-        (underSystemd && Files.isWritable(run) ? run.resolve("handoff") : state.root())
-            .resolve("lease");
+    this.underSystemd = ClusterUnits.isStartedBySystemd(Path.of("/run"), environment);
+    this.leaseFile = state.runtimeDirectory().resolve("lease");
     this.boot = boot;
     this.state = state;
     this.toUptime = toUptime;
     this.log = log;
-  }
-
-  /**
-   * Returns the directory for files that are needed only until the next reboot, such as the lease
-   * file.
-   */
-  public Path runtimeDirectory() {
-    return Objects.requireNonNull(leaseFile.getParent());
   }
 
   /**

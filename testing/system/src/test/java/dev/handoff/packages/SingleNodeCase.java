@@ -78,7 +78,7 @@ abstract class SingleNodeCase {
   @AfterEach
   void removesTheBeaconsState() throws Exception {
     node.sh(
-        "systemctl stop handoff-beacon; rm -rf /var/lib/handoff/* /run/handoff/lease* /run/handoff/fail*");
+        "systemctl stop handoff-beacon; rm -rf /var/lib/handoff/* /run/handoff/lease* /run/handoff/fail* /run/handoff/services");
     node.sh("systemctl reset-failed");
     cloud.close();
   }

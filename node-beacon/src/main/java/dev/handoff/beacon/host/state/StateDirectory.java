@@ -38,20 +38,26 @@ import org.jspecify.annotations.Nullable;
  *   <li>{@code services/NAME.pid}: the process of a supervised service, as {@code PID START-TIME
  *       BOOT-ID}. On Linux it leads its own process group. A killed beacon leaves its services
  *       running; kill these groups to stop them;
- *   <li>{@code services/NAME.start}: the process of the last start action of a command or OCF
- *       service, in the same format, until the service has been stopped;
- *   <li>{@code services/NAME.passed}: exists if the monitor of a command service has passed since
- *       that start;
  *   <li>{@code logs/NAME.log}: service output;
  *   <li>{@code keep-services}: if it exists at shutdown, the beacon leaves all services running,
  *       sends no heartbeat to announce that it is leaving, and removes the file. Used to replace
  *       only the beacon;
  *   <li>{@code exclusive-units}: the units that systemd must not start at boot;
  *   <li>{@code unit-aliases}: see {@link UnitAliases};
- *   <li>{@code lease}, {@code lease-plan.json} and {@code failures.json}: see {@code KillTimer} and
- *       {@link FailureFile}. Under systemd they are in {@code /run/handoff};
  *   <li>{@code metrics.sock}: serves the running beacon's metrics;
  *   <li>{@code lock}: held while a beacon runs.
+ * </ul>
+ *
+ * <p>The {@linkplain #runtimeDirectory runtime directory} has the files that are needed only until
+ * the next reboot:
+ *
+ * <ul>
+ *   <li>{@code services/NAME.start}: the process of the last start action of a command or OCF
+ *       service, in the format of a pid file, until the service has been stopped;
+ *   <li>{@code services/NAME.passed}: exists if the monitor of a command service has passed since
+ *       that start;
+ *   <li>{@code lease}, {@code lease-plan.json} and {@code failures.json}: see {@code KillTimer} and
+ *       {@link FailureFile}.
  * </ul>
  *
  * <p>No service depends on these files. A file that is unreadable, corrupt or from another boot is
@@ -60,6 +66,7 @@ import org.jspecify.annotations.Nullable;
 public final class StateDirectory implements AutoCloseable {
 
   private final Path root;
+  private final Path runtimeDirectory;
   private final String identity;
   private final UnitAliases unitAliases;
 
@@ -75,11 +82,22 @@ public final class StateDirectory implements AutoCloseable {
    */
   private final Map<String, Optional<SupervisedPid>> pids = new ConcurrentHashMap<>();
 
-  private StateDirectory(Path root, @Nullable FileChannel lockFile, String identity) {
+  private StateDirectory(
+      Path root, Path runtimeDirectory, @Nullable FileChannel lockFile, String identity) {
     this.root = root;
+    this.runtimeDirectory = runtimeDirectory;
     this.identity = identity;
     this.lockFile = lockFile;
     this.unitAliases = new UnitAliases(root.resolve("unit-aliases"), lockFile != null);
+  }
+
+  /**
+   * Like {@link #open(Path, Path)}, with the state directory as its own runtime directory.
+   *
+   * @throws IOException if the directory cannot be created or opened, or another beacon is using it
+   */
+  public static StateDirectory open(Path root) throws IOException {
+    return open(root, root);
   }
 
   /**
@@ -88,7 +106,7 @@ public final class StateDirectory implements AutoCloseable {
    *
    * @throws IOException if the directory cannot be created or opened, or another beacon is using it
    */
-  public static StateDirectory open(Path root) throws IOException {
+  public static StateDirectory open(Path root, Path runtimeDirectory) throws IOException {
     Path lock = root.resolve("lock");
     boolean readOnly = Files.exists(lock) && !Files.isWritable(lock);
     if (!readOnly) {
@@ -105,12 +123,15 @@ public final class StateDirectory implements AutoCloseable {
       throw new IOException(root + " is in use by another beacon");
     }
     return new StateDirectory(
-        root, channel, root.toRealPath() + " " + Files.getAttribute(root, "fileKey"));
+        root,
+        runtimeDirectory,
+        channel,
+        root.toRealPath() + " " + Files.getAttribute(root, "fileKey"));
   }
 
   /** Opens the directory read-only, even while a beacon uses it. Creates nothing. */
   public static StateDirectory openReadOnly(Path root) {
-    return new StateDirectory(root, null, root.toString());
+    return new StateDirectory(root, root, null, root.toString());
   }
 
   private static boolean tryLock(FileChannel channel, boolean shared) throws IOException {
@@ -215,6 +236,14 @@ public final class StateDirectory implements AutoCloseable {
     return root;
   }
 
+  /**
+   * Returns the directory for files that are needed only until the next reboot. It may not exist
+   * yet.
+   */
+  public Path runtimeDirectory() {
+    return runtimeDirectory;
+  }
+
   public UnitAliases unitAliases() {
     return unitAliases;
   }
@@ -279,6 +308,7 @@ public final class StateDirectory implements AutoCloseable {
     SupervisedPid timed =
         pid.startedTicks() == 0 ? new SupervisedPid(pid.pid(), ProcessStat.nowTicks()) : pid;
     try {
+      Files.createDirectories(startFolder());
       Files.deleteIfExists(passFile(service));
       Files.writeString(startCommandPidFile(service), timed.toPidFileText());
     } catch (IOException _) {
@@ -336,11 +366,15 @@ public final class StateDirectory implements AutoCloseable {
   }
 
   private Path passFile(String service) {
-    return ConfinedPaths.resolveInside(pidFolder(), service + ".passed");
+    return ConfinedPaths.resolveInside(startFolder(), service + ".passed");
   }
 
   private Path startCommandPidFile(String service) {
-    return ConfinedPaths.resolveInside(pidFolder(), service + ".start");
+    return ConfinedPaths.resolveInside(startFolder(), service + ".start");
+  }
+
+  private Path startFolder() {
+    return runtimeDirectory.resolve("services");
   }
 
   public Path pidFolder() {

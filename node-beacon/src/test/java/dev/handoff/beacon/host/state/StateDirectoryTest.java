@@ -48,6 +48,19 @@ class StateDirectoryTest {
     assertEquals(Optional.empty(), state.loadPlan());
   }
 
+  /** A stop deletes these files before it is reported, so a hung disk would block the move. */
+  @Test
+  void theRecordOfAStartIsKeptInTheRuntimeDirectory() throws IOException {
+    Path runtime = folder.resolve("run");
+    try (StateDirectory state = StateDirectory.open(folder.resolve("disk"), runtime)) {
+      state.recordStartCommandPid("web", new SupervisedPid(12, 34));
+      state.recordPassSinceStart("web");
+    }
+
+    assertTrue(Files.exists(runtime.resolve("services/web.start")));
+    assertTrue(Files.exists(runtime.resolve("services/web.passed")));
+  }
+
   @Test
   void serviceNameCannotEscapeFolder() throws Exception {
     try (StateDirectory state = StateDirectory.open(folder.resolve("named"))) {
