@@ -47,6 +47,16 @@ class UnitStopTest extends SingleNodeCase {
         """);
     defineUnit(
         "member.service", "[Unit]\nPartOf=db.service\n[Service]\nExecStart=sleep infinity\n");
+    // Like wg-quick@, this member leaves no process behind.
+    defineUnit("vpn.target", "[Unit]\nWants=tunnel.service\n");
+    defineUnit(
+        "tunnel.service",
+        "[Unit]\nPartOf=vpn.target\n[Service]\nType=oneshot\nExecStart=true\nRemainAfterExit=yes\n");
+    defineUnit("left.target", "[Unit]\nWants=shared.service\n");
+    defineUnit("right.target", "[Unit]\nWants=shared.service\n");
+    defineUnit(
+        "shared.service",
+        "[Unit]\nPartOf=left.target right.target\n[Service]\nExecStart=sleep infinity\n");
   }
 
   @BeforeEach
@@ -87,6 +97,28 @@ class UnitStopTest extends SingleNodeCase {
     await(Progress.BACKUP);
 
     assertEquals(pid, node.show("member", "MainPID"));
+  }
+
+  @Test
+  void aMemberWithoutProcessesIsStoppedOnABackup() throws Exception {
+    becomeBackup(unit("vpn.target"));
+
+    node.sh("systemctl restart vpn.target");
+
+    awaitDetail("was started outside the cluster");
+    await(Progress.BACKUP);
+    assertEquals("inactive", node.show("tunnel", "ActiveState"));
+  }
+
+  @Test
+  void aMemberThatIsAlsoPartOfARunningServiceIsLeftRunning() throws Exception {
+    becomeBackup(Plans.everywhere(unit("left.target")), unit("right.target"));
+    node.await("the member", () -> node.isPopulated("shared.service"));
+
+    node.sh("systemctl restart handoff-beacon");
+    await(Progress.BACKUP);
+
+    assertTrue(node.isPopulated("shared.service"));
   }
 
   @Test

@@ -398,17 +398,19 @@ public final class SystemdDriver implements ServiceDriver {
   }
 
   /**
-   * Returns whether a member of an inactive, exclusive unit has processes, or whether a timer,
-   * socket or path unit has triggered a unit that is about to run. A blocked unit stays inactive
-   * when someone starts it, but systemd still starts the members that it wants.
+   * Returns whether a member of an inactive, exclusive unit runs or is about to run. A blocked unit
+   * stays inactive when someone starts it, but systemd still starts the members that it wants.
+   *
+   * <p>A member may serve without a process, as a mount or a WireGuard interface does. A socket,
+   * timer or path unit that only waits does not count, because the service needs it after a move.
    */
   private boolean hasRunningMember(Service service, UnitProperties unit, Task task)
       throws QueryException, InterruptedException {
-    boolean isTrigger = UnitMembers.isTriggerUnit(unitName(service));
     return service.runs() != Service.Runs.EVERYWHERE
-        && members.findUnlistedMembers(unit, task).values().stream()
+        && members.findUnsharedMembers(unit, task).values().stream()
             .anyMatch(member ->
-                member.hasProcesses() || (isTrigger && (!member.isDown() || member.hasJob())));
+                member.hasProcesses()
+                    || !(member.isIdle() || UnitMembers.isTriggerUnit(member.property("Id"))));
   }
 
   /**

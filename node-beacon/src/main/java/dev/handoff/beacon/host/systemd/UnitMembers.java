@@ -52,16 +52,17 @@ final class UnitMembers {
   }
 
   /**
-   * Like {@link #findMembers(UnitProperties, Task)}, but omits each unit that the spec lists, with
-   * its own members. Such a unit is inspected as a separate service, and may rightly be running.
+   * Like {@link #findMembers(UnitProperties, Task)}, but omits the units that may rightly be
+   * running, with their own members: those that the spec lists as separate services, and those that
+   * are also part of another unit of the spec that runs here.
    */
-  Map<String, UnitProperties> findUnlistedMembers(UnitProperties parentUnit, Task task)
+  Map<String, UnitProperties> findUnsharedMembers(UnitProperties parentUnit, Task task)
       throws QueryException, InterruptedException {
     return findMembers(parentUnit, false, task);
   }
 
   private Map<String, UnitProperties> findMembers(
-      UnitProperties parentUnit, boolean withListedParts, Task task)
+      UnitProperties parentUnit, boolean withSharedParts, Task task)
       throws QueryException, InterruptedException {
     Map<String, UnitProperties> members = new LinkedHashMap<>();
     Deque<UnitProperties> toVisit = new ArrayDeque<>(List.of(parentUnit));
@@ -77,7 +78,11 @@ final class UnitMembers {
         // Skip a triggered unit that is listed in the spec, because the beacon handles that unit as
         // a separate service. A stop includes every PartOf= unit, because systemd stops it together
         // with its parent in any case.
-        if ((withListedParts && unit.parts().contains(name)) || !isListed(member)) {
+        boolean isIncluded =
+            withSharedParts
+                ? unit.parts().contains(name) || !isListed(member.names())
+                : !isListed(member.names()) && !hasOtherRunningParent(member, unit, task);
+        if (isIncluded) {
           members.put(name, member);
           toVisit.add(member);
         }
@@ -86,8 +91,21 @@ final class UnitMembers {
     return members;
   }
 
-  private boolean isListed(UnitProperties unit) {
-    return specUnits.stream().map(aliases::resolve).anyMatch(unit.names()::contains);
+  private boolean isListed(List<String> namesOfUnit) {
+    return specUnits.stream().map(aliases::resolve).anyMatch(namesOfUnit::contains);
+  }
+
+  /** Returns whether a member is also part of another unit that the spec lists, and that runs. */
+  private boolean hasOtherRunningParent(UnitProperties member, UnitProperties parent, Task task)
+      throws QueryException, InterruptedException {
+    for (String other : member.parents()) {
+      if (!parent.names().contains(other)
+          && isListed(List.of(other))
+          && !systemctl.requireProperties(other, task).isIdle()) {
+        return true;
+      }
+    }
+    return false;
   }
 
   private List<String> findTriggeredUnits(UnitProperties unit, Task task)

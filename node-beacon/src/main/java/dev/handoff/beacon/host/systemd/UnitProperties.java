@@ -25,7 +25,7 @@ record UnitProperties(Map<String, String> values) {
       "--property=ActiveState,SubState,MainPID,Job,Result,ExecMainCode,ExecMainStatus,"
           + "InvocationID,InactiveExitTimestampMonotonic,ActiveEnterTimestampMonotonic,"
           + "TriggeredBy,Restart,"
-          + "LoadState,UnitFileState,Type,RemainAfterExit,ConsistsOf,DropInPaths,"
+          + "LoadState,UnitFileState,Type,RemainAfterExit,ConsistsOf,PartOf,DropInPaths,"
           + "BindsTo,Id,ControlGroup,KillMode,Triggers,Accept,Names";
 
   UnitProperties {
@@ -47,6 +47,11 @@ record UnitProperties(Map<String, String> values) {
   /** Returns whether the unit is stopped and not in transition. */
   boolean isDown() {
     return property("ActiveState").equals("inactive") || property("ActiveState").equals("failed");
+  }
+
+  /** Returns whether the unit is stopped, and no job is about to change that. */
+  boolean isIdle() {
+    return isDown() && !hasJob();
   }
 
   /**
@@ -100,6 +105,11 @@ record UnitProperties(Map<String, String> values) {
   /** Returns the units that declare {@code PartOf=} this unit, and therefore stop with it. */
   List<String> parts() {
     return parseUnitNames("ConsistsOf");
+  }
+
+  /** Returns the units that this unit declares itself {@code PartOf=}. */
+  List<String> parents() {
+    return parseUnitNames("PartOf");
   }
 
   /** Returns the units that this unit starts, if it is a socket, timer or path unit. */
