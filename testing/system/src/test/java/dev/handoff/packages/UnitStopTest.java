@@ -122,6 +122,22 @@ class UnitStopTest extends SingleNodeCase {
   }
 
   @Test
+  void aStartFollowsAnAliasThatNowNamesAnotherUnit() throws Exception {
+    defineUnit("blue.service", "[Service]\nExecStart=sleep infinity\n");
+    defineUnit("green.service", "[Service]\nExecStart=sleep infinity\n");
+    node.sh("ln -s blue.service /etc/systemd/system/site.service; systemctl daemon-reload");
+    serve(unit("site"));
+
+    node.sh(
+        """
+        cd /etc/systemd/system; rm blue.service; ln -sf green.service site.service
+        systemctl daemon-reload; systemctl kill blue
+        """);
+
+    node.await("the new unit", () -> node.isPopulated("green.service"));
+  }
+
+  @Test
   void aUnitIsStoppedAlthoughItsAliasIsGoneAndTheBeaconHasRestarted() throws Exception {
     serve(unit("cache"));
     node.sh("systemctl -q disable server; systemctl restart handoff-beacon");

@@ -239,9 +239,12 @@ public final class SystemdDriver implements ServiceDriver {
 
   @Override
   public TaskResult start(Service service, Task task) throws InterruptedException {
+    // Resolve the name again, because a deployment may have pointed an alias to another unit.
+    List<String> triggers =
+        resolveAlias(service, systemctl.show(nameInSpec(service), task), task).unit().triggeredBy();
     String unit = unitName(service);
     units.flags().allowStart(unit);
-    restartFailedTriggerUnits(unit, task);
+    restartFailedTriggerUnits(unit, triggers, task);
     TaskResult started = runStartJob(service, task);
     if (started instanceof TaskResult.Ok) {
       startWatchingUnit(service, task);
@@ -309,8 +312,9 @@ public final class SystemdDriver implements ServiceDriver {
    * fails when it cannot start its service, as happens on a backup node, but is needed again when
    * the node becomes the owner.
    */
-  private void restartFailedTriggerUnits(String unit, Task task) throws InterruptedException {
-    for (String trigger : systemctl.show(unit, task).unit().triggeredBy()) {
+  private void restartFailedTriggerUnits(String unit, List<String> triggers, Task task)
+      throws InterruptedException {
+    for (String trigger : triggers) {
       if (systemctl.run(task, trigger, "is-failed") instanceof TaskResult.Ok) {
         systemctl.call(task, List.of(unit, trigger), "reset-failed");
         systemctl.run(task, trigger, "start");
