@@ -71,13 +71,24 @@ class ExternalServiceTest {
 
     world.run(A_WHILE);
 
-    assertEquals(3, world.actions(Action.RunMonitor.class).size()); // After 0, 2 and 6 s.
+    assertEquals(4, world.actions(Action.RunMonitor.class).size()); // After 0, 2, 6 and 8 s.
     assertEquals(1, world.report("db").failures());
   }
 
   @Test
   void oneFailedCheckAtTheStartOfTheBeaconIsNoFailure() {
     LoopHarness world = restartedWhileFailing(Plans.everywhere(checkedOnceAMinute()));
+
+    world.service("db").health = TaskResult.OK;
+    world.run(A_WHILE);
+
+    assertEquals(0, world.report("db").failures());
+  }
+
+  @Test
+  void aServiceThatComesUpLateInItsStartTimeoutHasNotFailed() {
+    LoopHarness world = restartedWhileFailing(Plans.everywhere(checkedOnceAMinute()));
+    world.run(Duration.ofSeconds(6));
 
     world.service("db").health = TaskResult.OK;
     world.run(A_WHILE);

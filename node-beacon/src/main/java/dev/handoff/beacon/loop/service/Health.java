@@ -120,7 +120,7 @@ final class Health {
     monitors.startVerifying(spec.monitors(), nowNanos);
     if (isExternal(spec) && spec.runs() == Service.Runs.EVERYWHERE) {
       // Nothing was started, and a check may be costly or have side effects.
-      monitors.backOffFrom(nowNanos);
+      monitors.backOff(new CheckBackoff(nowNanos, spec.startTimeout()));
     }
   }
 

@@ -31,9 +31,6 @@ public final class MonitorSet {
   /** Monitor interval while a failed service waits for its restart. */
   static final Duration RECOVERY_INTERVAL = Duration.ofSeconds(1);
 
-  /** The first pause between the failing checks of a service that nothing has started. */
-  static final Duration FIRST_BACKOFF = Duration.ofSeconds(2);
-
   /** The result of one run of a monitor. */
   record MonitorResult(Monitor monitor, TaskResult outcome) {
     /**
@@ -62,8 +59,8 @@ public final class MonitorSet {
    */
   private @Nullable Duration fastPollInterval;
 
-  /** When {@link #backOffFrom} began to apply, or null if it does not. */
-  private @Nullable Long backoffStartNanos;
+  /** The schedule that replaces the fast polling of a verification, or null if none does. */
+  private @Nullable CheckBackoff backoff;
 
   /** The time at which the latest warm-up ends; see {@link #allowWarmUpUntil}. */
   private long warmUpEndNanos;
@@ -75,16 +72,12 @@ public final class MonitorSet {
         monitorStates.add(
             new MonitorState(monitor, Nanos.after(nowNanos, monitor.startDelayOrZero()))));
     fastPollInterval = VERIFYING_INTERVAL;
-    backoffStartNanos = null;
+    backoff = null;
   }
 
-  /**
-   * Makes the verification repeat a failing monitor after {@link #FIRST_BACKOFF}, and then after
-   * pauses that double up to the monitor's own interval. With that interval alone, one failed check
-   * could decide the verification, and after a boot the group would wait for a whole interval.
-   */
-  void backOffFrom(long nowNanos) {
-    backoffStartNanos = nowNanos;
+  /** Makes the verification repeat failing monitors on this schedule, instead of polling them. */
+  void backOff(CheckBackoff schedule) {
+    backoff = schedule;
   }
 
   /** Polls a service that has failed, until its monitors pass again. */
@@ -458,10 +451,8 @@ public final class MonitorSet {
           fastPollInterval.equals(RECOVERY_INTERVAL)
               ? Nanos.after(nowNanos, interval)
               : Nanos.NEVER;
-    } else if (backoffStartNanos != null) {
-      long pauseNanos = state.lastRunStartNanos - backoffStartNanos + Nanos.of(FIRST_BACKOFF);
-      state.nextRunNanos =
-          Nanos.after(state.lastRunStartNanos, Math.min(Nanos.of(interval), pauseNanos));
+    } else if (backoff != null) {
+      state.nextRunNanos = backoff.nextRunNanos(state.lastRunStartNanos, interval);
     } else {
       long delayNanos = Math.min(Nanos.of(interval), Nanos.of(fastPollInterval));
       state.nextRunNanos = Nanos.after(nowNanos, delayNanos);
