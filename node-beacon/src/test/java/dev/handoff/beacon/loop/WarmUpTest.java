@@ -8,6 +8,7 @@ import dev.handoff.beacon.loop.message.Event;
 import dev.handoff.beacon.loop.message.TaskResult;
 import dev.handoff.events.ResourceReport.State;
 import dev.handoff.events.Role;
+import dev.handoff.events.Unproven;
 import dev.handoff.events.spec.Monitor;
 import dev.handoff.events.spec.Monitor.OnFail;
 import dev.handoff.events.spec.Service;
@@ -147,6 +148,39 @@ class WarmUpTest {
     world.run(ofSeconds(30));
 
     assertEquals("", world.steps());
+  }
+
+  /** The controller adopts a service at its first start only if it is not reported as starting. */
+  @Test
+  void aMonitorThatHasNeverPassedAnywhereIsReportedAtOnce() {
+    LoopHarness world = foundWithUnprovenMonitor();
+
+    assertEquals(State.UNKNOWN, world.report("db").state());
+  }
+
+  @Test
+  void aMonitorThatFirstPassesOnAnotherNodeGetsTheRestOfTheTime() {
+    LoopHarness world = foundWithUnprovenMonitor();
+
+    world.plan = Plans.of("3", DB);
+    world.order(1, Role.ACTIVE);
+    world.run(ofSeconds(5));
+
+    assertEquals("", world.steps());
+    assertEquals(State.STARTING, world.report("db").state());
+  }
+
+  private static LoopHarness foundWithUnprovenMonitor() {
+    LoopHarness world = LoopHarness.active(Plans.of("1", DB));
+    world.plan = Plans.of("2", DB).withUnproven(List.of(new Unproven("db", List.of(0), false)));
+    world.order(1, Role.ACTIVE);
+    world.run(ofSeconds(2));
+    world.service("db").age = Duration.ZERO;
+    world.service("db").health = TaskResult.Failed.of("connection refused");
+    world.done.clear();
+    world.restartBeacon();
+    world.run(ofSeconds(2));
+    return world;
   }
 
   @Test

@@ -120,7 +120,8 @@ public final class MonitorSet {
   /** Returns whether a service that was found running may still be starting. */
   boolean mayBeWarmingUp() {
     return monitorStates.stream()
-        .anyMatch(state -> state.awaitsFirstPass && !state.isInStartDelay());
+        .anyMatch(
+            state -> state.awaitsFirstPass && state.lastResult == null && !state.isInStartDelay());
   }
 
   /**
@@ -413,6 +414,7 @@ public final class MonitorSet {
     state.isRetryAfterPause = false;
     if (outcome instanceof TaskResult.Failed && isExcusedByWarmUp(state, nowNanos)) {
       state.wasExcused = true;
+      state.firstIgnoredError = null;
       state.nextRunNanos = Nanos.after(nowNanos, VERIFYING_INTERVAL);
       return null;
     }
@@ -436,7 +438,8 @@ public final class MonitorSet {
     }
     outcome = ignoreFailureIfNeverPassed(state, outcome);
     state.lastResult = outcome;
-    state.awaitsFirstPass = false;
+    // Keep the warm-up after an ignored failure, because the check may soon pass on another node.
+    state.awaitsFirstPass &= state.firstIgnoredError != null;
     Duration interval = state.monitor.interval();
     boolean rerunRequested = state.rerunRequested;
     state.rerunRequested = false;
@@ -460,9 +463,15 @@ public final class MonitorSet {
     return new MonitorResult(state.monitor, outcome);
   }
 
-  /** Returns whether a failure may only mean that the service has not finished its start. */
+  /**
+   * Returns whether a failure may only mean that the service has not finished its start. A check
+   * that has never passed on any node is more likely mistyped, and is reported as such.
+   */
   private boolean isExcusedByWarmUp(MonitorState state, long nowNanos) {
-    return state.awaitsFirstPass && !state.reportedDown && nowNanos < warmUpEndNanos;
+    return state.awaitsFirstPass
+        && !state.reportedDown
+        && nowNanos < warmUpEndNanos
+        && !hasNeverPassedOnAnyNode(state);
   }
 
   /**
