@@ -82,11 +82,12 @@ final class FallbackChecks {
               spec, route, gateway == null ? "does not exist" : "is " + gateway.stateAsString()),
           "check the account, the region and 'fallback' in the spec");
     }
-    if (!tables.stream().map(RouteTable::routeTableId).toList().containsAll(route.tables())) {
+    // One table is enough, because the others may have been deleted, which has its own check.
+    if (tables.stream().map(RouteTable::routeTableId).noneMatch(route.tables()::contains)) {
       return Check.fail(
           AREA,
           describeFinding(
-              spec, route, "is in " + gateway.vpcId() + ", and not all tables of the route are"),
+              spec, route, "is in " + gateway.vpcId() + ", and the tables of the route are not"),
           "use a NAT gateway in the VPC of the route tables");
     }
     // Check that neither the gateway nor a node uses a route table in which the route moves. The

@@ -34,9 +34,10 @@ final class FallbackChecksTest {
       textBlock =
 """
 rtb-private | available | subnet-public  | subnet-public  | is available
+rtb-private rtb-deleted | available | subnet-public | subnet-public | is available
 rtb-main    | available |                | subnet-public  | is available
 rtb-private | deleted   | subnet-public  | subnet-public  | is deleted
-rtb-foreign | available | subnet-public  | subnet-public  | is in vpc-1, and not all tables
+rtb-foreign | available | subnet-public  | subnet-public  | is in vpc-1, and the tables
 rtb-private | available | subnet-private | subnet-public  | subnet-private uses rtb-private
 rtb-main    | available | subnet-other   | subnet-public  | subnet-other uses rtb-main
 rtb-private | available | subnet-public  | subnet-private | subnet-private uses rtb-private
@@ -47,7 +48,8 @@ rtb-private | available | subnet-public  | subnet-private | subnet-private uses 
       @Nullable String subnetOfGateway,
       String subnetOfNode,
       String found) {
-    var route = new Address.Route("default", "0.0.0.0/0", List.of(moved), false, "nat-1");
+    var route =
+        new Address.Route("default", "0.0.0.0/0", List.of(moved.split(" ", -1)), false, "nat-1");
     NatGateway gateway =
         NatGateway.builder().vpcId("vpc-1").state(state).subnetId(subnetOfGateway).build();
 
