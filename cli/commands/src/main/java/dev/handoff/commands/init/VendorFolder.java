@@ -49,7 +49,8 @@ record VendorFolder(Path home, Path project, Path vendorDirectory) {
   VendorFolder withLinksFollowed() throws IOException {
     Path target = vendorDirectory;
     for (int links = 0; links < MAX_LINKS && Files.isSymbolicLink(target); links++) {
-      target = target.resolveSibling(Files.readSymbolicLink(target));
+      // Parse the link's text again, which drops the trailing slash that a shell's completion adds.
+      target = target.resolveSibling(Files.readSymbolicLink(target).toString());
     }
     return new VendorFolder(home, project, target);
   }

@@ -200,6 +200,20 @@ final class VendorFolderTest {
   }
 
   @Test
+  void aLinkWithATrailingSlashLeavesNothingBehind(@TempDir Path shared) throws Exception {
+    createProject("--cloud=aws");
+    Path vendor = project.resolve("vendor");
+    Path target = Files.move(vendor, shared.resolve("handoff"));
+    // Java cannot write such a link, because its paths drop the slash.
+    assertEquals(
+        0, new ProcessBuilder("ln", "-s", target + "/", vendor.toString()).start().waitFor());
+
+    assertEquals(ExitCode.DONE, init("--upgrade"));
+
+    assertFalse(Files.exists(shared.resolve(".handoff")));
+  }
+
+  @Test
   void anUpgradeRefusesALinkWhoseTargetAlsoServesAnotherKindOfProject(@TempDir Path shared)
       throws Exception {
     createProject("--cloud=aws");
