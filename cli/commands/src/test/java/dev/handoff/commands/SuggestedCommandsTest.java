@@ -81,6 +81,13 @@ final class SuggestedCommandsTest {
   }
 
   @Test
+  void theNoteIsWrappedBecauseALiveScreenCutsLongLines() {
+    assertEquals(
+        List.of("note: the suggested commands also need", "  --cluster api"),
+        SuggestedCommands.ofCluster("api").formatNote(40));
+  }
+
+  @Test
   void applyNamesTheClusterOfASpecFromAnotherDirectory() throws IOException {
     account.run("prod/api", "maintenance on");
     Files.writeString(

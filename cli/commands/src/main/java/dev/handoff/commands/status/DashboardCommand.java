@@ -74,7 +74,7 @@ public final class DashboardCommand extends BaseCommand {
     } catch (ClusterClientException _) {
       // The dashboard's first page shows this error.
     }
-    new SuggestedCommands(options).formatNote().lines().forEach(err()::println);
+    new SuggestedCommands(options).formatNote(Integer.MAX_VALUE).forEach(err()::println);
   }
 
   /**

@@ -150,26 +150,26 @@ public final class StatusCommand extends BaseCommand {
     List<String> lastStatus = fetchStatusLines(controller, terminal.columns());
     try (WatchScreen screen = WatchScreen.open()) {
       Instant lastReachedAt = Instant.now();
-      List<String> shown = prependWatchHeader("", lastStatus);
+      List<String> shown = prependWatchHeader("", lastStatus, screen.columns());
       do {
         screen.show(shown);
         try {
           lastStatus = fetchStatusLines(controller, screen.columns());
           lastReachedAt = Instant.now();
-          shown = prependWatchHeader("", lastStatus);
+          shown = prependWatchHeader("", lastStatus, screen.columns());
         } catch (ClusterClientException e) {
           String notice =
               "UNREACHABLE since "
                   + RelativeTime.formatTimestamp(lastReachedAt)
                   + ": "
                   + e.getMessage();
-          shown = prependWatchHeader(terminal.colors().red(notice), lastStatus);
+          shown = prependWatchHeader(terminal.colors().red(notice), lastStatus, screen.columns());
         }
       } while (screen.awaitNextFrame(REFRESH_MILLIS));
     }
   }
 
-  private List<String> prependWatchHeader(String notice, List<String> lines) {
+  private List<String> prependWatchHeader(String notice, List<String> lines, int columns) {
     List<String> frame = new ArrayList<>();
     frame.add(
         terminal
@@ -179,7 +179,7 @@ public final class StatusCommand extends BaseCommand {
     if (!notice.isEmpty()) {
       frame.add(notice);
     }
-    connection.suggestedCommands().formatNote().lines().forEach(frame::add);
+    frame.addAll(connection.suggestedCommands().formatNote(columns));
     frame.addAll(lines);
     return frame;
   }

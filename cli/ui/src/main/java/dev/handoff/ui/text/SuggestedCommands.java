@@ -69,13 +69,14 @@ public record SuggestedCommands(Map<String, String> options) {
   }
 
   /**
-   * Returns a note that names the options, or an empty string if there are none. It is for a live
-   * screen, which has no room to add them to each command.
+   * Returns the lines of a note that names the options, or no lines if there are none. It is for a
+   * live screen, which has no room to add them to each command.
+   *
+   * @param columns the width at which the note is wrapped
    */
-  public String formatNote() {
-    return options.isEmpty()
-        ? ""
-        : "note: the suggested commands also need" + formatOptionsMissingIn("");
+  public List<String> formatNote(int columns) {
+    String note = "note: the suggested commands also need" + formatOptionsMissingIn("");
+    return options.isEmpty() ? List.of() : LineWrapper.wrap("", "  ", note, columns);
   }
 
   private String formatOptionsMissingIn(String command) {
