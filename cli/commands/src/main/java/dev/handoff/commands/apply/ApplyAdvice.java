@@ -10,10 +10,8 @@ import dev.handoff.events.spec.ClusterSpec;
  * nothing restores that spec afterwards.
  *
  * @param spec the spec of the operator's file
- * @param hasClusterOption whether the operator passed {@code --cluster}
  */
-record ApplyAdvice(CommandText text, ClusterSpec spec, boolean hasClusterOption)
-    implements TrackedChange.Advice {
+record ApplyAdvice(CommandText text, ClusterSpec spec) implements TrackedChange.Advice {
 
   @Override
   public String afterLostReply(OperatorCommand request) {
@@ -39,6 +37,6 @@ record ApplyAdvice(CommandText text, ClusterSpec spec, boolean hasClusterOption)
 
   /** Returns a command that names the cluster, because the directory may name another. */
   private String forSameCluster(String verb) {
-    return text.forSameTarget(hasClusterOption ? verb : verb + " --cluster " + spec.cluster());
+    return "handoff " + verb + " --cluster " + spec.cluster();
   }
 }

@@ -115,9 +115,7 @@ public final class ApplyCommand extends BaseCommand {
         throw new InvalidInputException(
             String.join("\n", verb.placeholders()) + "\nnothing was changed");
       }
-      var advice =
-          new ApplyAdvice(
-              new CommandText(command.commandLine()), spec, connection.cluster() != null);
+      var advice = new ApplyAdvice(new CommandText(command.commandLine()), spec);
       return new TrackedChange(cluster, time, command.commandLine(), advice)
           .run(tracked -> {
             applyAndCheck(tracked, verb.isConfirmed() ? apply : confirm(tracked, apply));

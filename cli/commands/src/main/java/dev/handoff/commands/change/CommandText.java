@@ -1,17 +1,13 @@
 package dev.handoff.commands.change;
 
-import dev.handoff.commands.connection.TargetOptions;
 import dev.handoff.ui.text.SuggestedCommands;
 import java.util.List;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import picocli.CommandLine;
-import picocli.CommandLine.Model.OptionSpec;
 
 /**
- * Writes command lines that the operator can paste into the shell. They reach the same target as
- * the running command, because they keep its connection options.
+ * Writes the running command as a line that the operator can paste into the shell.
  *
  * @param running the subcommand that is running
  */
@@ -27,27 +23,11 @@ public record CommandText(CommandLine running) {
             Stream.of(running.getCommandName()),
             arguments,
             Stream.of(furtherArguments),
-            givenOptions(_ -> true)));
+            givenOptions()));
   }
 
-  /**
-   * Returns another command for the same target.
-   *
-   * @param words the command and its arguments, such as {@code clear web}
-   */
-  public String forSameTarget(String words) {
-    return join(Stream.of(Stream.of(words.split(" ", -1)), givenOptions(this::isConnectionOption)));
-  }
-
-  private boolean isConnectionOption(OptionSpec option) {
-    return running.getCommandSpec().mixins().values().stream()
-        .filter(mixin -> mixin.userObject() instanceof TargetOptions)
-        .anyMatch(mixin -> mixin.findOption(option.longestName()) != null);
-  }
-
-  private Stream<String> givenOptions(Predicate<OptionSpec> isWanted) {
+  private Stream<String> givenOptions() {
     return running.getParseResult().matchedOptionsSet().stream()
-        .filter(isWanted)
         .flatMap(option -> {
           List<String> values =
               option.arity().max() == 0 ? List.of() : option.originalStringValues();

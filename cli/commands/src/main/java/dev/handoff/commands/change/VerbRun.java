@@ -168,14 +168,13 @@ public final class VerbRun implements TrackedChange.Advice {
         (request instanceof OperatorCommand.Move move && move.node() == null)
             || (request instanceof OperatorCommand.Ban ban && ban.node() == null);
     return actsOnTheOwner
-        ? "Repeat it only with a node, because the group may have moved. To see where it is, run: "
-            + text.forSameTarget("status")
+        ? "Repeat it only with a node, because the group may have moved. To see where it is, run: handoff status"
         : "To make sure, run: " + text.repeat();
   }
 
   @Override
   public String afterAcceptance(OperatorCommand request) {
-    return "the controller has accepted '%s', and carries it out by itself. To see the result, run: %s"
-        .formatted(request.describe(), new CommandText(running).forSameTarget("status"));
+    return "the controller has accepted '%s', and carries it out by itself. To see the result, run: handoff status"
+        .formatted(request.describe());
   }
 }

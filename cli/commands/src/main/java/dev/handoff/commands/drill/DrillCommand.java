@@ -1,6 +1,5 @@
 package dev.handoff.commands.drill;
 
-import dev.handoff.commands.change.CommandText;
 import dev.handoff.commands.change.TrackedChange;
 import dev.handoff.commands.connection.TargetOptions;
 import dev.handoff.commands.connection.TargetOptions.NoControllerException;
@@ -118,7 +117,7 @@ public final class DrillCommand extends BaseCommand {
           output + ": it cannot be written; no drill, and nothing was changed");
     }
     try (ClusterClient client = connection.openToChange()) {
-      return new TrackedChange(client, time, command.commandLine(), advice())
+      return new TrackedChange(client, time, command.commandLine(), new DrillAdvice())
           .run(this::checkAndRun);
     }
   }
@@ -145,26 +144,22 @@ public final class DrillCommand extends BaseCommand {
       throw node == null
           ? e
           : new ClusterClientException(
-              e.getMessage() + "\n" + advice().describeRemainingMove(exercise.group(), node),
+              e.getMessage() + "\n" + DrillAdvice.describeRemainingMove(exercise.group(), node),
               e.kind());
     }
     return ExitCode.DONE;
   }
 
-  private DrillAdvice advice() {
-    return new DrillAdvice(new CommandText(command.commandLine()));
-  }
-
   /** What a drill says if it ends early. It sends moves to a named node, and then a clear. */
-  private record DrillAdvice(CommandText text) implements TrackedChange.Advice {
+  private record DrillAdvice() implements TrackedChange.Advice {
     @Override
     public String afterLostReply(OperatorCommand request) {
       String lifetime =
           request instanceof OperatorCommand.Move
               ? ", and nothing clears its move, which expires after 10 minutes"
               : "";
-      return "The drill has ended%s. To finish the interrupted step, run: %s"
-          .formatted(lifetime, text.forSameTarget(request.describe()));
+      return "The drill has ended%s. To finish the interrupted step, run: handoff %s"
+          .formatted(lifetime, request.describe());
     }
 
     @Override
@@ -174,9 +169,9 @@ public final class DrillCommand extends BaseCommand {
           : "the group is back, and the drill has left nothing to undo";
     }
 
-    String describeRemainingMove(String group, String node) {
-      return "the drill has ended after moving %s to %s, and does not move it again. That move is in force for 10 minutes. To end it earlier, run: %s"
-          .formatted(group, node, text.forSameTarget("clear " + group + " " + node));
+    static String describeRemainingMove(String group, String node) {
+      return "the drill has ended after moving %1$s to %2$s, and does not move it again. That move is in force for 10 minutes. To end it earlier, run: handoff clear %1$s %2$s"
+          .formatted(group, node);
     }
   }
 
