@@ -77,7 +77,7 @@ final class Runbook {
       3. Check whether the problem coincides with scheduled jobs or with high load on the node. To see when it occurred:
           handoff history
       # route-table-missing
-      1. Remove the table from the route's 'tables' in 'cluster.yaml', or write the ID of its replacement there.
+      1. Remove the table from the route's 'tables' in 'cluster.yaml', or write the ID of its replacement there. Do the same in the setting 'dynamodb_route_tables' ('handoff manual settings', under 'On AWS'), or 'EndpointRouteTables' with SAM, if that lists the table.
       2. If you set up the cluster with 'handoff init', run 'terraform apply', or 'handoff enroll' with SAM. Then apply the spec:
           handoff apply cluster.yaml
       # move-failed
