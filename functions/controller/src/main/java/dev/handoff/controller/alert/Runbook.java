@@ -264,7 +264,7 @@ final class Runbook {
       2. If it was still working, raise its 'stop-timeout' in the spec. A failover from a hung service then takes longer. Apply the change:
           handoff apply cluster.yaml
       # drift-found
-      1. Ask who has just run 'terraform apply' or used the cloud console. The cloud's audit log shows who made the API call, and 'handoff history --kind drift-found' shows how often it has happened.
+      1. Ask who has just run 'terraform apply' or used the cloud console. The cloud's audit log shows who made the API call, and 'handoff history --kind drift-found' shows each time that it has happened, and the repair.
       2. If it was Terraform, tell it to ignore the address ('handoff manual settings', under 'Keep Terraform from undoing a failover').
       3. The alert ends automatically. If you want the address on another node, move it through Handoff:
           handoff move GROUP
