@@ -40,7 +40,9 @@ final class FallbackChecks {
     Listing<RouteTable> tables =
         ec2.listRouteTablesOfVpcs(
             gateway == null ? List.of() : List.of(gateway.vpcId()), RetryMode.ONE);
+    Listing<RouteTable> movedTables = ec2.listRouteTables(route.tables(), RetryMode.ONE);
     if (gateways instanceof Listing.Unreadable
+        || movedTables instanceof Listing.Unreadable
         || !(tables instanceof Listing.Complete<RouteTable>(var vpcTables))) {
       return Check.warn(
           AREA,
@@ -54,6 +56,7 @@ final class FallbackChecks {
         spec,
         route,
         gateway,
+        movedTables.resourcesById().values(),
         vpcTables.values(),
         interfaces.stream()
             .flatMap(eni -> Stream.ofNullable(nodeInterfaces.get(eni)))
@@ -66,6 +69,7 @@ final class FallbackChecks {
    * check if the gateway is usable.
    *
    * @param gateway the NAT gateway, or null if EC2 did not find it
+   * @param movedTables the route's tables, without deleted ones, which have their own check
    * @param tables all route tables of the gateway's VPC
    * @param nodeSubnetIds the IDs of the nodes' subnets
    */
@@ -73,6 +77,7 @@ final class FallbackChecks {
       ClusterSpec spec,
       Address.Route route,
       @Nullable NatGateway gateway,
+      Collection<RouteTable> movedTables,
       Collection<RouteTable> tables,
       List<String> nodeSubnetIds) {
     if (gateway == null || gateway.state() != NatGatewayState.AVAILABLE) {
@@ -82,12 +87,11 @@ final class FallbackChecks {
               spec, route, gateway == null ? "does not exist" : "is " + gateway.stateAsString()),
           "check the account, the region and 'fallback' in the spec");
     }
-    // One table is enough, because the others may have been deleted, which has its own check.
-    if (tables.stream().map(RouteTable::routeTableId).noneMatch(route.tables()::contains)) {
+    if (movedTables.stream().anyMatch(table -> !table.vpcId().equals(gateway.vpcId()))) {
       return Check.fail(
           AREA,
           describeFinding(
-              spec, route, "is in " + gateway.vpcId() + ", and the tables of the route are not"),
+              spec, route, "is in " + gateway.vpcId() + ", and not all tables of the route are"),
           "use a NAT gateway in the VPC of the route tables");
     }
     // Check that neither the gateway nor a node uses a route table in which the route moves. The

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.handoff.controller.port.Samples;
 import dev.handoff.events.spec.Address;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -17,16 +18,22 @@ final class FallbackChecksTest {
       List.of(
           RouteTable.builder()
               .routeTableId("rtb-main")
+              .vpcId("vpc-1")
               .associations(RouteTableAssociation.builder().main(true).build())
               .build(),
           RouteTable.builder()
               .routeTableId("rtb-public")
+              .vpcId("vpc-1")
               .associations(RouteTableAssociation.builder().subnetId("subnet-public").build())
               .build(),
           RouteTable.builder()
               .routeTableId("rtb-private")
+              .vpcId("vpc-1")
               .associations(RouteTableAssociation.builder().subnetId("subnet-private").build())
               .build());
+
+  private static final RouteTable FOREIGN =
+      RouteTable.builder().routeTableId("rtb-foreign").vpcId("vpc-2").build();
 
   @ParameterizedTest
   @CsvSource(
@@ -37,7 +44,9 @@ rtb-private | available | subnet-public  | subnet-public  | is available
 rtb-private rtb-deleted | available | subnet-public | subnet-public | is available
 rtb-main    | available |                | subnet-public  | is available
 rtb-private | deleted   | subnet-public  | subnet-public  | is deleted
-rtb-foreign | available | subnet-public  | subnet-public  | is in vpc-1, and the tables
+rtb-deleted | available | subnet-public  | subnet-public  | is available
+rtb-foreign | available | subnet-public  | subnet-public  | is in vpc-1, and not all tables
+rtb-private rtb-foreign | available | subnet-public | subnet-public | is in vpc-1, and not all tables
 rtb-private | available | subnet-private | subnet-public  | subnet-private uses rtb-private
 rtb-main    | available | subnet-other   | subnet-public  | subnet-other uses rtb-main
 rtb-private | available | subnet-public  | subnet-private | subnet-private uses rtb-private
@@ -52,10 +61,14 @@ rtb-private | available | subnet-public  | subnet-private | subnet-private uses 
         new Address.Route("default", "0.0.0.0/0", List.of(moved.split(" ", -1)), false, "nat-1");
     NatGateway gateway =
         NatGateway.builder().vpcId("vpc-1").state(state).subnetId(subnetOfGateway).build();
+    List<RouteTable> movedTables =
+        Stream.concat(VPC.stream(), Stream.of(FOREIGN))
+            .filter(table -> route.tables().contains(table.routeTableId()))
+            .toList();
 
     Check check =
         FallbackChecks.checkGateway(
-            Samples.spec("web", 2), route, gateway, VPC, List.of(subnetOfNode));
+            Samples.spec("web", 2), route, gateway, movedTables, VPC, List.of(subnetOfNode));
 
     assertTrue(check.found().contains(found), check::toString);
   }
