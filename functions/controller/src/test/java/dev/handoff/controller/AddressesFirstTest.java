@@ -2,18 +2,28 @@ package dev.handoff.controller;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.handoff.controller.evaluation.Evaluation;
 import dev.handoff.controller.evaluation.Operator;
+import dev.handoff.controller.evaluation.Trigger;
+import dev.handoff.controller.memory.FaultyAddresses.Call;
 import dev.handoff.controller.memory.FaultyAddresses.Fault;
 import dev.handoff.controller.port.Addresses.Place;
+import dev.handoff.controller.port.ClusterStore.Reading;
+import dev.handoff.controller.record.Assignment;
+import dev.handoff.controller.record.Phase;
+import dev.handoff.events.Cause;
 import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.OperatorCommand;
 import dev.handoff.events.Role;
 import dev.handoff.events.spec.Address;
 import dev.handoff.events.spec.Service;
 import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -83,6 +93,47 @@ class AddressesFirstTest {
     assertTrue(cluster.node("node-b").isActive("web"));
     assertEquals(2, cluster.events(ClusterEvent.HandoverBegun.class).size());
     assertEquals(2, cluster.addresses.calls().size());
+  }
+
+  @Test
+  void theCloudIsCalledBeforeTheAddressIsLookedUp() {
+    TestCluster cluster = createClusterWithFailedProxy();
+    List<Call> callsBeforeLookup = new ArrayList<>();
+
+    evaluateWithActionAtFirstLookup(
+        cluster, () -> callsBeforeLookup.addAll(cluster.addresses.calls()));
+
+    assertEquals(new Call("ip", "node-b"), callsBeforeLookup.getLast());
+  }
+
+  @Test
+  void anAnsweredCallDelaysNoLaterMoveIfAnotherEvaluationHasSeenTheAddressArrive() {
+    TestCluster cluster = createClusterWithFailedProxy();
+
+    evaluateWithActionAtFirstLookup(cluster, cluster::evaluate);
+
+    assertEquals("node-b", cluster.owner());
+    assertNull(cluster.group().callsMayLandUntil());
+  }
+
+  /**
+   * While the cloud still shows the address at node-a, other evaluations cancel the move, and then
+   * begin an ordinary handover to the same node.
+   */
+  @Test
+  void anAnsweredCallDelaysLaterMovesUntilTheCloudHasShownItsEffect() {
+    TestCluster cluster = createClusterWithFailedProxy();
+
+    evaluateWithActionAtFirstLookup(
+        cluster,
+        () -> {
+          cluster.addresses.assign(IP, "node-a");
+          cluster.node("node-a").ignoresOrders(true);
+          commitOrdinaryHandoverToB(cluster);
+        });
+
+    assertInstanceOf(Phase.Releasing.class, cluster.phase());
+    assertNotNull(cluster.group().callsMayLandUntil());
   }
 
   @Test
@@ -165,14 +216,43 @@ class AddressesFirstTest {
 
   /** Returns a cluster whose address is on its way to node-b, because node-a's proxy has failed. */
   private static TestCluster beginSlowMove() {
-    TestCluster cluster = TestCluster.serving(WEB.spec());
-    cluster.schedule();
+    TestCluster cluster = createClusterWithFailedProxy();
     cluster.addresses.failNext(
         IP.name(), Collections.nCopies(30, Fault.APPLY_LATE).toArray(Fault[]::new));
-    cluster.node("node-a").fail("web", "httpd", false);
-    cluster.node("node-a").fail("web", "httpd", false);
-    cluster.advance(1);
+    cluster.evaluate();
     assertTrue(cluster.group().areAddressesMovingAhead(), cluster.group()::toString);
     return cluster;
+  }
+
+  /** Returns a cluster whose next evaluation moves the address from node-a to node-b. */
+  private static TestCluster createClusterWithFailedProxy() {
+    TestCluster cluster = TestCluster.serving(WEB.spec());
+    cluster.schedule();
+    cluster.node("node-a").fail("web", "httpd", false);
+    cluster.node("node-a").fail("web", "httpd", false);
+    cluster.node("node-a").beat();
+    cluster.node("node-b").beat();
+    return cluster;
+  }
+
+  private static void evaluateWithActionAtFirstLookup(TestCluster cluster, Runnable action) {
+    new Evaluation(cluster.ports.with(new InterferingAddresses(cluster, 1, action)))
+        .run(cluster.spec.cluster(), Trigger.BEAT);
+  }
+
+  private static void commitOrdinaryHandoverToB(TestCluster cluster) {
+    String name = cluster.spec.cluster();
+    Reading.Found found = assertInstanceOf(Reading.Found.class, cluster.store.read(name));
+    Instant now = cluster.clock.now();
+    var handover =
+        Phase.Handover.start("node-a", new Cause.NodeStandby("node-a"), now, Duration.ZERO);
+    Assignment releasing =
+        cluster
+            .group()
+            .withNextEpoch(
+                "node-b",
+                cluster.node("node-b").bootId(),
+                new Phase.Releasing(handover, now.plusSeconds(60)));
+    cluster.store.commit(name, found.version(), found.record().withGroup("web", releasing));
   }
 }

@@ -65,10 +65,13 @@ public final class Handovers {
       return new Step.NoChange(stored);
     }
     // A cloud call that may still be in progress delays the next address move. Lift that delay if
-    // the cloud has answered our calls. In the Moving phase, keep the delay until the cloud shows
-    // the addresses at their destination.
+    // the cloud has answered our calls, and another evaluation has seen the addresses arrive. In
+    // the
+    // Moving phase, this evaluation looks them up itself.
     Assignment assignment =
-        context.hasMadeMoveCalls() && !(stored.phase() instanceof Phase.Moving)
+        context.hasMadeMoveCalls()
+                && !(stored.phase() instanceof Phase.Moving)
+                && stored.haveAddressesArrived()
             ? AddressCheck.markMoveCallsFinished(context, stored)
             : stored;
     if (!assignment.otherHolders().isEmpty()) {
