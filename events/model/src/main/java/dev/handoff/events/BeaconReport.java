@@ -36,7 +36,8 @@ import org.jspecify.annotations.Nullable;
  *     had stopped (less than a day), or null if they have not stopped or stopped instantly. It is
  *     used only to determine when an outage started
  * @param wavering the groups whose {@code follows} check passed on this node and is now failing,
- *     but has failed fewer than {@value Probe.Primary#FAILURES_IN_A_TIE} times in a row
+ *     but has failed fewer than {@value Probe.Primary#FAILURES_IN_A_TIE} times in a row, or for
+ *     less than {@link Probe.Primary#FAILING_TIME_IN_A_TIE}
  * @param notPrimary for each group, the reason why its last {@code follows} check did not pass on
  *     this node, in at most {@value #MAX_REASON_LENGTH} characters
  * @param probeErrors for each probe that has never worked or has stopped working, the reason. The

@@ -13,11 +13,12 @@ import dev.handoff.events.Beat;
 import dev.handoff.events.Plan;
 import dev.handoff.events.spec.Probe;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Tests how probe values are published. */
 class ProbesTest {
@@ -120,26 +121,49 @@ class ProbesTest {
     assertEquals(Map.of("db", "lag 30"), world.lastBeat().beacon().notPrimary());
   }
 
+  @ParameterizedTest
+  @CsvSource({"200, 2000", "700, 2100", "1000, 2000", "3000, 6000"})
+  void aPrimaryWaversUntilItHasFailedThreeChecksAndForTwoSeconds(
+      long intervalMillis, long waveringMillis) {
+    Duration interval = Duration.ofMillis(intervalMillis);
+    LoopHarness world = createPassingPrimary(interval);
+    world.measurements.put("follows:db", new Measurement.Value("0"));
+    // Each later step then ends halfway between two checks.
+    world.run(interval);
+
+    Duration wavered = Duration.ZERO;
+    while (world.lastBeat().beacon().wavering().equals(List.of("db")) && wavered.toSeconds() < 9) {
+      world.run(interval);
+      wavered = wavered.plus(interval);
+    }
+
+    assertEquals(Duration.ofMillis(waveringMillis), wavered);
+  }
+
   @Test
-  void aPrimaryWaversFromItsFirstFailedCheckUntilItsThird() {
-    Duration second = Duration.ofSeconds(1);
-    Probe primary =
-        new Probe.Primary(
-            "db", Plans.http().check(), new Probe.Timing(second, second, Duration.ZERO));
+  void aPassedCheckRestartsTheTwoSecondsOfWavering() {
+    LoopHarness world = createPassingPrimary(Duration.ofMillis(200));
+    world.measurements.put("follows:db", new Measurement.Value("0"));
+    world.run(Duration.ofMillis(1600));
+    world.measurements.put("follows:db", new Measurement.Value("1"));
+    world.run(Duration.ofMillis(200));
+
+    world.measurements.put("follows:db", new Measurement.Value("0"));
+    world.run(Duration.ofMillis(1600));
+
+    assertEquals(List.of("db"), world.lastBeat().beacon().wavering());
+  }
+
+  /** Returns a node whose {@code follows} check passed half an interval ago. */
+  private static LoopHarness createPassingPrimary(Duration interval) {
+    var timing = new Probe.Timing(interval, Duration.ofSeconds(2), Duration.ZERO);
+    Probe primary = new Probe.Primary("db", Plans.http().check(), timing);
     LoopHarness world = new LoopHarness();
     world.plan = PLAN.withGroupsAndProbes(List.of(), List.of(primary));
     world.measurements.put("follows:db", new Measurement.Value("1"));
     world.feed(new Event.PlanArrived(world.plan));
-    world.run(Duration.ofMillis(1500));
-    world.measurements.put("follows:db", new Measurement.Value("0"));
-
-    List<List<String>> reported = new ArrayList<>();
-    for (int check = 1; check <= 3; check++) {
-      world.run(second);
-      reported.add(world.lastBeat().beacon().wavering());
-    }
-
-    assertEquals(List.of(List.of("db"), List.of("db"), List.of()), reported);
+    world.run(interval.multipliedBy(21).dividedBy(2));
+    return world;
   }
 
   @Test

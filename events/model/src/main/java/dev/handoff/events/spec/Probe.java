@@ -170,10 +170,16 @@ public sealed interface Probe {
     public static final String UNKNOWN = "unknown";
 
     /**
-     * The number of consecutive failed checks after which the owner loses its group, when another
-     * node also claims to be the primary.
+     * The minimum number of consecutive failed checks after which the owner loses its group, when
+     * another node also claims to be the primary.
      */
     public static final int FAILURES_IN_A_TIE = 3;
+
+    /**
+     * The minimum time from the start of the first of those failed checks to the start of the last.
+     * It keeps a short interval from making the owner lose its group to a briefer fault.
+     */
+    public static final Duration FAILING_TIME_IN_A_TIE = Duration.ofSeconds(2);
 
     /** A node's role according to its own {@code follows} check. */
     public enum Result {

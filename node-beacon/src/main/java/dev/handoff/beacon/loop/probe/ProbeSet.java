@@ -103,14 +103,13 @@ public final class ProbeSet {
   /**
    * Returns the {@linkplain dev.handoff.events.BeaconReport#wavering groups} whose {@code follows}
    * check has just started to fail on this node: it passed before, and has since failed fewer than
-   * {@link Probe.Primary#FAILURES_IN_A_TIE} times in a row.
+   * {@link Probe.Primary#FAILURES_IN_A_TIE} times in a row, or for less than {@link
+   * Probe.Primary#FAILING_TIME_IN_A_TIE}.
    */
   public List<String> waveringGroups() {
     List<String> groups = new ArrayList<>();
     for (ProbeState state : probeStates) {
-      if (state.probe instanceof Probe.Primary primary
-          && state.runsSinceLastPass > 0
-          && state.runsSinceLastPass < Probe.Primary.FAILURES_IN_A_TIE) {
+      if (state.probe instanceof Probe.Primary primary && state.isWavering) {
         groups.add(primary.group());
       }
     }
@@ -178,6 +177,7 @@ public final class ProbeSet {
     /** The task number of the run in flight, or zero if the probe is not running. */
     long task;
 
+    long runStartNanos;
     long deadlineNanos;
     boolean hasFinishedOnce;
     boolean hasMeasured;
@@ -199,6 +199,12 @@ public final class ProbeSet {
      * Integer#MAX_VALUE} if it has never passed.
      */
     long runsSinceLastPass = Integer.MAX_VALUE;
+
+    /** When the first run after the last pass began. */
+    long failingSinceNanos;
+
+    /** Whether this probe is among the {@link #waveringGroups}. */
+    boolean isWavering;
 
     /**
      * Why the last run could not measure anything or found that this node is not the primary, or
@@ -259,6 +265,7 @@ public final class ProbeSet {
     }
 
     private void startProbeRun(long nowNanos, Outbox out) {
+      runStartNanos = nowNanos;
       nextRunNanos = Nanos.after(nowNanos, probe.timing().interval());
       deadlineNanos = Nanos.after(nowNanos, timeoutForWholeRun(probe));
       task = out.nextTask();
@@ -268,10 +275,7 @@ public final class ProbeSet {
     void recordResult(Measurement measurement, long nowNanos, Outbox out) {
       task = 0;
       hasFinishedOnce = true;
-      runsSinceLastPass =
-          measurement.equals(new Measurement.Value(Probe.Primary.PASSES))
-              ? 0
-              : runsSinceLastPass + 1;
+      updateWavering(measurement.equals(new Measurement.Value(Probe.Primary.PASSES)));
       switch (measurement) {
         case Measurement.Value measured -> {
           lastError = null;
@@ -304,6 +308,21 @@ public final class ProbeSet {
           }
         }
       }
+    }
+
+    private void updateWavering(boolean passed) {
+      runsSinceLastPass = passed ? 0 : runsSinceLastPass + 1;
+      if (runsSinceLastPass == 1) {
+        failingSinceNanos = runStartNanos;
+        isWavering = true;
+      }
+      // Compare the times at which the runs began, because their durations vary. With an interval
+      // of
+      // one second, the third failure then always ends the wavering.
+      boolean hasFailedLongEnough =
+          runsSinceLastPass >= Probe.Primary.FAILURES_IN_A_TIE
+              && runStartNanos - failingSinceNanos >= Probe.Primary.FAILING_TIME_IN_A_TIE.toNanos();
+      isWavering &= !passed && !hasFailedLongEnough;
     }
 
     /**
