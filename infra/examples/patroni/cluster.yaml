@@ -11,5 +11,7 @@ groups:
     # Only the primary returns HTTP 200. The body shows whether PostgreSQL is running.
     follows:
       http: {url: "http://127.0.0.1:8008/primary", body: '"state": "running"'}
+      # On average, half of this interval is added to the downtime of a promotion.
+      interval: 200ms
     resources:
       address: {type: private-ip, address: 10.0.1.50, prefix: 24}

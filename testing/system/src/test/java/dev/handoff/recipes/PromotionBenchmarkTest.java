@@ -15,7 +15,9 @@ import org.junit.jupiter.api.Test;
  */
 @OnDemand
 final class PromotionBenchmarkTest extends RecipeCase {
-  private static final int SWITCHOVERS = 10;
+
+  /** vip-manager acts at any moment within a second, so fewer rounds give no stable average. */
+  private static final int SWITCHOVERS = 40;
 
   /** Debian's vip-manager 1.0 reads only version 2 of etcd's API, so Patroni must write that. */
   private static final String ETCD_V2 =
@@ -63,7 +65,7 @@ final class PromotionBenchmarkTest extends RecipeCase {
   }
 
   @Test
-  void handoffNeedsAtMostHalfOfKeepalivedsTime() throws Exception {
+  void handoffActsBeforeVipManagerAndInHalfOfKeepalivedsTime() throws Exception {
     startWatchers();
     List<double[]> rounds = new ArrayList<>();
     for (int i = 0; i < SWITCHOVERS; i++) {
@@ -80,7 +82,9 @@ final class PromotionBenchmarkTest extends RecipeCase {
     }
 
     print("median", median(rounds, 0), median(rounds, 1), median(rounds, 2));
+    print("mean", mean(rounds, 0), mean(rounds, 1), mean(rounds, 2));
     assertTrue(median(rounds, 0) <= median(rounds, 1) / 2);
+    assertTrue(mean(rounds, 0) <= mean(rounds, 2));
   }
 
   private void startWatchers() throws Exception {
@@ -114,6 +118,10 @@ final class PromotionBenchmarkTest extends RecipeCase {
   private static double median(List<double[]> rounds, int column) {
     double[] sorted = rounds.stream().mapToDouble(round -> round[column]).sorted().toArray();
     return (sorted[(sorted.length - 1) / 2] + sorted[sorted.length / 2]) / 2;
+  }
+
+  private static double mean(List<double[]> rounds, int column) {
+    return rounds.stream().mapToDouble(round -> round[column]).average().orElseThrow();
   }
 
   private static void print(String what, double handoff, double keepalived, double vipManager) {

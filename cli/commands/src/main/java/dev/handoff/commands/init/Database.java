@@ -58,7 +58,7 @@ enum Database {
         new Election(
             "patroni",
             "Patroni",
-            "{http: {url: \"http://127.0.0.1:8008/primary\", body: '\"state\": \"running\"'}}",
+            "{http: {url: \"http://127.0.0.1:8008/primary\", body: '\"state\": \"running\"'}, interval: 200ms}",
             "Patroni is asked on port 8008 of 127.0.0.1. If its REST API does not listen there, correct 'follows' in cluster.yaml.");
     static final Election SENTINEL =
         new Election(
