@@ -33,7 +33,7 @@ enum Event {
   /** The node loses the other members of its database, but neither its clients nor the store. */
   PARTITION("partition");
 
-  /** The events that every recipe meets. */
+  /** The events that a recipe meets unless it names others. */
   static final List<Event> USUAL = List.of(CRASH, HANG, POWER_LOSS, REBOOT, MOVE, STANDBY);
 
   final String title;

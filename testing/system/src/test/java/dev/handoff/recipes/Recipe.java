@@ -92,6 +92,12 @@ enum Recipe {
   },
 
   WIREGUARD("wireguard/cluster.yaml", "wg-quick@wg0", Host.CLIENTS, Host.SITE) {
+    // On a real node, WireGuard is in the kernel, and has no process that could crash or hang.
+    @Override
+    List<Event> events() {
+      return List.of(Event.POWER_LOSS, Event.REBOOT, Event.MOVE, Event.STANDBY);
+    }
+
     @Override
     String packagesOfTheBed() {
       return "wireguard-go";
@@ -124,6 +130,12 @@ enum Recipe {
   },
 
   STRONGSWAN("strongswan/cluster.yaml", "strongswan", Host.CLIENTS, Host.SITE) {
+    // On a real node, the kernel carries the packets, and goes on while charon hangs.
+    @Override
+    List<Event> events() {
+      return List.of(Event.CRASH, Event.POWER_LOSS, Event.REBOOT, Event.MOVE, Event.STANDBY);
+    }
+
     @Override
     String packagesOfTheBed() {
       return "libcharon-extra-plugins";

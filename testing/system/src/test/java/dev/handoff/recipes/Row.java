@@ -54,7 +54,7 @@ record Row(Recipe recipe, Event event, Map<Column, List<Outcome>> outcomes) {
     return String.join(
             " | ",
             "| " + recipe,
-            event.title + (killsAStandIn() ? " †" : ""),
+            event.title,
             seconds(gap(Column.OWN)),
             Long.toString(Math.round(median(Column.OWN, Outcome::failed))),
             fates(Column.OWN, Outcome::download),
@@ -102,15 +102,6 @@ record Row(Recipe recipe, Event event, Map<Column, List<Outcome>> outcomes) {
       return "over " + Trial.PATIENCE.toSeconds() + " s";
     }
     return gap == 0 ? "none" : String.format(Locale.ROOT, "%.1f s", gap);
-  }
-
-  /**
-   * The tunnels run in user space on the test bed. The kernel's WireGuard has no process to kill,
-   * and its ESP does not freeze with charon.
-   */
-  private boolean killsAStandIn() {
-    return (recipe == Recipe.WIREGUARD && (event == Event.CRASH || event == Event.HANG))
-        || (recipe == Recipe.STRONGSWAN && event == Event.HANG);
   }
 
   /** Returns the longest time of all rounds, because each client has to be told. */
