@@ -1,6 +1,7 @@
 package dev.handoff.controller;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -10,6 +11,7 @@ import dev.handoff.controller.record.Phase;
 import dev.handoff.events.Cause;
 import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.Hold;
+import dev.handoff.events.OperatorCommand;
 import dev.handoff.events.ResourceReport;
 import dev.handoff.events.spec.BeatSpec;
 import dev.handoff.events.spec.ClusterSpec;
@@ -117,6 +119,21 @@ class UnreachableNodeTest {
     assertEquals(
         List.of(new ClusterEvent.Held(null, new Hold.AllUnreachable())),
         cluster.events(ClusterEvent.Held.class));
+  }
+
+  /** The nodes may only have lost the store, so the owner may still be serving. */
+  @Test
+  void stoppingTheLastServerNeedsConsentWhileAllNodesAreUnreachable() {
+    TestCluster cluster = TestCluster.serving(Specs.twoNodes().spec());
+    cluster.operate(new OperatorCommand.Standby("node-b", false));
+    cluster.actors.values().forEach(TestNode::die);
+    cluster.schedule();
+    cluster.schedule();
+    assertEquals(new Hold.AllUnreachable(), cluster.record().hold());
+
+    cluster.operate(new OperatorCommand.Standby("node-a", false));
+
+    assertFalse(cluster.record().node("node-a").standby());
   }
 
   @Test
