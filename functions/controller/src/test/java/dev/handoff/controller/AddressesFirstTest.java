@@ -14,6 +14,7 @@ import dev.handoff.controller.memory.FaultyAddresses.Fault;
 import dev.handoff.controller.port.Addresses.Place;
 import dev.handoff.controller.port.ClusterStore.Reading;
 import dev.handoff.controller.record.Assignment;
+import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.controller.record.Phase;
 import dev.handoff.events.Cause;
 import dev.handoff.events.ClusterEvent;
@@ -114,6 +115,17 @@ class AddressesFirstTest {
 
     assertEquals("node-b", cluster.owner());
     assertNull(cluster.group().callsMayLandUntil());
+  }
+
+  @Test
+  void aMoveThatIsCancelledJustAsTheAddressArrivesIsUndoneAtOnce() {
+    TestCluster cluster = createClusterWithFailedProxy();
+    Instant began = cluster.clock.now();
+
+    evaluateWithActionAtFirstLookup(cluster, () -> commitStandbyOfB(cluster));
+
+    assertEquals(new Place.AtNode("node-a"), place(cluster, IP));
+    assertTrue(cluster.clock.now().isBefore(began.plusSeconds(1)));
   }
 
   /**
@@ -240,9 +252,18 @@ class AddressesFirstTest {
         .run(cluster.spec.cluster(), Trigger.BEAT);
   }
 
-  private static void commitOrdinaryHandoverToB(TestCluster cluster) {
+  private static void commit(TestCluster cluster, ClusterRecord record) {
     String name = cluster.spec.cluster();
     Reading.Found found = assertInstanceOf(Reading.Found.class, cluster.store.read(name));
+    cluster.store.commit(name, found.version(), record);
+  }
+
+  private static void commitStandbyOfB(TestCluster cluster) {
+    ClusterRecord record = cluster.record();
+    commit(cluster, record.withNode("node-b", record.node("node-b").withStandby(true)));
+  }
+
+  private static void commitOrdinaryHandoverToB(TestCluster cluster) {
     Instant now = cluster.clock.now();
     var handover =
         Phase.Handover.start("node-a", new Cause.NodeStandby("node-a"), now, Duration.ZERO);
@@ -253,6 +274,6 @@ class AddressesFirstTest {
                 "node-b",
                 cluster.node("node-b").bootId(),
                 new Phase.Releasing(handover, now.plusSeconds(60)));
-    cluster.store.commit(name, found.version(), found.record().withGroup("web", releasing));
+    commit(cluster, cluster.record().withGroup("web", releasing));
   }
 }

@@ -54,9 +54,7 @@ final class AddressCheck {
             && !from.equals(assignment.destination())
             && phase.retryAt() == null
             && phase.moved() == null;
-    if (addresses.stream()
-        .allMatch(
-            address -> !mayBeStale && destination.equals(context.places().get(address.name())))) {
+    if (addresses.isEmpty() || (!mayBeStale && areShownAtDestination(context, assignment))) {
       return Optional.empty();
     }
     Instant callsMayLandUntil = assignment.callsMayLandUntil();
@@ -117,6 +115,13 @@ final class AddressCheck {
         context.now().isBefore(retryAt)
             ? new Step.RequeueAfter(assignment.withPhase(next), Handovers.POLL_INTERVAL)
             : Handovers.moveAddresses(context, assignment, next));
+  }
+
+  /** Returns whether this evaluation's lookup shows every address at the target node. */
+  static boolean areShownAtDestination(HandoverContext context, Assignment assignment) {
+    Place destination = new Place.AtNode(Objects.requireNonNull(assignment.destination()));
+    return assignment.addresses(context.group()).stream()
+        .allMatch(address -> destination.equals(context.places().get(address.name())));
   }
 
   /**

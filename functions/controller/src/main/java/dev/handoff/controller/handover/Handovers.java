@@ -66,8 +66,7 @@ public final class Handovers {
     }
     // A cloud call that may still be in progress delays the next address move. Lift that delay if
     // the cloud has answered our calls, and another evaluation has seen the addresses arrive. In
-    // the
-    // Moving phase, this evaluation looks them up itself.
+    // the Moving phase, this evaluation looks them up itself.
     Assignment assignment =
         context.hasMadeMoveCalls()
                 && !(stored.phase() instanceof Phase.Moving)
