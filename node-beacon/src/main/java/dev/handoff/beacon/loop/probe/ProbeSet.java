@@ -317,8 +317,7 @@ public final class ProbeSet {
         isWavering = true;
       }
       // Compare the times at which the runs began, because their durations vary. With an interval
-      // of
-      // one second, the third failure then always ends the wavering.
+      // of one second, the third failure then always ends the wavering.
       boolean hasFailedLongEnough =
           runsSinceLastPass >= Probe.Primary.FAILURES_IN_A_TIE
               && runStartNanos - failingSinceNanos >= Probe.Primary.FAILING_TIME_IN_A_TIE.toNanos();
