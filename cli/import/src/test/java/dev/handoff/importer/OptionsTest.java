@@ -161,4 +161,12 @@ final class OptionsTest {
             new Constraint.Order("a", "b", true, false)),
         spec.constraints());
   }
+
+  @Test
+  void theToolAndTheInterfaceAliasOfOcivipAreNotNeeded() {
+    Samples.assertNothingLost(
+        Samples.imported(
+            "primitive ip ocf:heartbeat:ocivip params secondary_private_ip=10.0.1.200"
+                + " ocicli=/usr/bin/oci interface_alias=1\nproperty stonith-enabled=false"));
+  }
 }

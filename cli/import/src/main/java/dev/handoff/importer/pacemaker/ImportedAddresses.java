@@ -170,12 +170,13 @@ final class ImportedAddresses {
 
   private void reportUnusedParameters(ConsumableSettings settings) {
     settings
-        .takeMatching(name -> name.matches("nic|interface|iflabel"))
+        .takeMatching(name -> name.matches("nic|interface|iflabel|interface_alias"))
         .reportRemainingAsNotNeeded(
             remarks,
             "the beacon finds the interface by itself; 'interface' in beacon.yaml names another");
     settings
-        .takeMatching(name -> name.matches("awscli|profile|region|auth_type|api_delay|curl_.*"))
+        .takeMatching(
+            name -> name.matches("awscli|ocicli|profile|region|auth_type|api_delay|curl_.*"))
         .reportRemainingAsNotNeeded(
             remarks, "the controller calls the cloud by itself, with its own permissions");
     settings
