@@ -24,13 +24,6 @@ import java.util.stream.Collectors;
  * and plain clones become services with {@code runs: everywhere}.
  */
 final class Clones {
-  /**
-   * The lock manager agents, which cannot be imported because they need Corosync's cluster
-   * membership.
-   */
-  private static final Set<String> LOCK_MANAGERS =
-      Set.of("controld", "o2cb", "lvmlockd", "clvm", "clvmd");
-
   private final Configuration configuration;
   private final Remarks remarks;
   private final Layout layout;
@@ -132,7 +125,7 @@ final class Clones {
     if (clone.primitives().anyMatch(ImportedAddresses::isAddress)) {
       reasons.add("a cloud routes an address to one node only");
     }
-    if (clone.primitives().anyMatch(p -> LOCK_MANAGERS.contains(p.agent().type()))) {
+    if (clone.primitives().anyMatch(p -> UnsupportedAgents.needsCorosync(p.agent()))) {
       reasons.add("it needs Corosync");
     }
     if (clone

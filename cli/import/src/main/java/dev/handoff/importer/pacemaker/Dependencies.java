@@ -69,7 +69,9 @@ final class Dependencies {
             .collect(
                 Collectors.groupingBy(Dependency::required, TreeMap::new, Collectors.toList()));
     for (String omittedId : byRequired.keySet()) {
-      if (names.find(omittedId) != null || layout.replacedIds().contains(omittedId)) {
+      if (names.find(omittedId) != null
+          || layout.replacedIds().contains(omittedId)
+          || setsSourceAddress(layout, omittedId)) {
         continue;
       }
       boolean holdsData = layout.findTopLevelEntry(omittedId) == null;
@@ -99,5 +101,15 @@ final class Dependencies {
         }
       }
     }
+  }
+
+  /**
+   * Returns whether a resource only sets the source address. Its own remark names a replacement
+   * that is in place before any service starts, so its dependents need no remark.
+   */
+  private static boolean setsSourceAddress(Layout layout, String id) {
+    return layout.entries().stream()
+        .flatMap(Entry::primitives)
+        .anyMatch(p -> p.id().equals(id) && UnsupportedAgents.setsSourceAddress(p.agent()));
   }
 }

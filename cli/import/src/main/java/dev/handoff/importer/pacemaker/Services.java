@@ -15,7 +15,6 @@ import dev.handoff.importer.model.Settings.Setting;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -24,23 +23,6 @@ import org.jspecify.annotations.Nullable;
  * into the services of a spec.
  */
 final class Services {
-
-  /**
-   * The explanation for each resource agent that Handoff replaces with another mechanism or does
-   * not support.
-   */
-  private static final Map<String, String> UNSUPPORTED_AGENT_REASONS =
-      Map.ofEntries(
-          Map.entry("vipcheck", "a guard against two owners: the controller alone names the owner"),
-          Map.entry("mailto", "notifications are sent to the topic in 'alerts'"),
-          Map.entry("clustermon", "notifications are sent to the topic in 'alerts'"),
-          Map.entry("portblock", "ports are not blocked during a move"),
-          Map.entry("aws-vpc-route53", "Handoff moves addresses, not DNS names: use an elastic-ip"),
-          Map.entry("remote", "every node of a cluster runs a beacon of its own"),
-          Map.entry("sysinfo", "only ping publishes node attributes"),
-          Map.entry("ethmonitor", "only ping publishes node attributes"),
-          Map.entry("healthcpu", "only ping publishes node attributes"),
-          Map.entry("healthsmart", "only ping publishes node attributes"));
 
   /**
    * The name of a dummy parameter that no agent reads. The import adds it to distinguish two
@@ -95,7 +77,7 @@ final class Services {
   private static @Nullable String unsupportedReason(Agent agent) {
     return switch (agent.standard().toLowerCase(Locale.ROOT)) {
       case "ocf" -> {
-        String reason = UNSUPPORTED_AGENT_REASONS.get(agent.type().toLowerCase(Locale.ROOT));
+        String reason = UnsupportedAgents.findReason(agent);
         boolean wellFormed = Formats.AGENT.matches(agent.provider() + ":" + agent.type());
         yield reason != null || wellFormed ? reason : "invalid agent name";
       }
