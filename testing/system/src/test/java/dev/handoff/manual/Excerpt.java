@@ -57,6 +57,8 @@ public enum Excerpt {
   PACEMAKER_ALLOW_LIST(
       "guides/from-pacemaker.md", "## 3. Prepare the nodes", block("yaml", "allow:")),
   PACEMAKER_CHECK("guides/from-pacemaker.md", "## 4. Check the nodes", stepsWithInstructions()),
+  PACEMAKER_DELETE_SOURCE(
+      "guides/from-pacemaker.md", "## If you use IPsrcaddr", stepsWithInstructions()),
   PACEMAKER_SWITCH_OVER("guides/from-pacemaker.md", "## 5. Switch over", stepsWithInstructions()),
   PACEMAKER_ROLL_BACK(
       "guides/from-pacemaker.md", "## Roll back to Pacemaker", stepsWithInstructions()),

@@ -7,10 +7,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.handoff.manual.Excerpt;
 import dev.handoff.testbed.VirtualMachine;
 import dev.handoff.testing.OnDemand;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 
 /**
- * A live pair of Pacemaker and Corosync runs an address beside a clone of HAProxy's init script.
+ * A live pair of Pacemaker and Corosync runs an address and HAProxy's init script, as a clone or in
+ * a group.
  */
 @OnDemand
 final class PacemakerMigrationTest extends MigrationCase {
@@ -28,9 +31,22 @@ final class PacemakerMigrationTest extends MigrationCase {
       crm_resource --wait
       """;
 
+  private static final String GROUP_WITH_SOURCE_ADDRESS =
+      """
+      pcs cluster cib new.xml
+      pcs -f new.xml property set stonith-enabled=false
+      pcs -f new.xml resource defaults update resource-stickiness=100
+      pcs -f new.xml resource create address ocf:heartbeat:IPaddr2 ip=10.0.1.50 --group web
+      pcs -f new.xml resource create source ocf:heartbeat:IPsrcaddr ipaddress=10.0.1.50 cidr_netmask=24 --group web
+      pcs -f new.xml resource create proxy lsb:haproxy op monitor interval=5s --group web
+      pcs -f new.xml constraint location web prefers node-a=50
+      pcs cluster cib-push new.xml --config
+      crm_resource --wait
+      """;
+
   @Test
   void theGuideAndItsWayBackLoseNoRequest() throws Exception {
-    startPacemaker();
+    startPacemaker(RESOURCES);
 
     assertNoRequestIsLost(() -> {
       follow(Excerpt.PACEMAKER_CONVERT);
@@ -52,7 +68,7 @@ final class PacemakerMigrationTest extends MigrationCase {
 
   @Test
   void aReaderWhoIgnoresAMissingAllowListIsToldAgainAndLosesNoRequest() throws Exception {
-    startPacemaker();
+    startPacemaker(RESOURCES);
 
     assertNoRequestIsLost(() -> {
       follow(Excerpt.PACEMAKER_CONVERT);
@@ -68,7 +84,43 @@ final class PacemakerMigrationTest extends MigrationCase {
     });
   }
 
-  private void startPacemaker() throws Exception {
+  @Test
+  void aGroupWithIpsrcaddrMovesWithItsSourceAddressIfTheReaderFollowsTheRemark() throws Exception {
+    startPacemaker(GROUP_WITH_SOURCE_ADDRESS);
+    VirtualMachine first = owner();
+    VirtualMachine second = bed.peerOf(first);
+    assertTrue(sendsFromTheAddress(first));
+
+    assertNoRequestIsLost(() -> {
+      assertTrue(follow(Excerpt.PACEMAKER_CONVERT).contains("'source: true'"));
+      Path spec = bed.folder().resolve("cluster.yaml");
+      Files.writeString(
+          spec,
+          Files.readString(spec).replaceFirst("( +)type: private-ip\n", "$0$1source: true\n"));
+      prepareNodes(Excerpt.PACEMAKER_ALLOW_LIST.text());
+      follow(Excerpt.PACEMAKER_DELETE_SOURCE);
+      assertFalse(sendsFromTheAddress(first));
+      assertFalse(namesAMissingEntry(follow(Excerpt.PACEMAKER_CHECK)));
+      follow(Excerpt.PACEMAKER_SWITCH_OVER);
+      awaitStatusOk();
+    });
+    assertTrue(sendsFromTheAddress(first));
+
+    bed.shell("handoff move web " + second.name()).orFail();
+    awaitAnswerOf(second);
+    awaitStatusOk();
+    assertTrue(sendsFromTheAddress(second));
+    assertFalse(sendsFromTheAddress(first));
+  }
+
+  /**
+   * Returns whether a node uses the floating address to leave its subnet. Fails without a route.
+   */
+  private static boolean sendsFromTheAddress(VirtualMachine node) throws Exception {
+    return node.sh("ip route get 192.0.2.1").contains("src " + ADDRESS + " ");
+  }
+
+  private void startPacemaker(String resources) throws Exception {
     boot(
         "haproxy pacemaker pacemaker-cli-utils corosync pcs resource-agents",
         HAPROXY_ANSWERS
@@ -82,6 +134,6 @@ final class PacemakerMigrationTest extends MigrationCase {
             "both nodes online",
             () ->
                 owner().run("sleep 1; crm_mon -1").output().contains("Online: [ node-a node-b ]"));
-    owner().sh(RESOURCES);
+    owner().sh(resources);
   }
 }
