@@ -216,6 +216,30 @@ final class KeepalivedTest {
     Samples.assertSpecContains((Imported) read(conf, "ip addr add 10.0.0.6/32"), part);
   }
 
+  @ParameterizedTest
+  @CsvSource({"python3 /srv/app.py, true", "python3, false"})
+  void aTrackedProcessIsMarkedIfItHasArguments(String process, boolean isMarked) {
+    String spec =
+        Samples.imported(
+                "vrrp_track_process p {\nprocess %s\n}\n".formatted(process)
+                    + CONF.replace("notify /etc/n.sh", "track_process { p }"))
+            .spec();
+
+    assertEquals(isMarked, spec.contains("# fill in: the arguments of p"), spec);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"30, true", "1, false"})
+  void initFailIsMarkedIfItDelaysTheFirstPass(int rise, boolean isMarked) {
+    String spec =
+        Samples.imported(
+                "vrrp_script s {\nscript /bin/true\ninit_fail\nrise %d\n}\n".formatted(rise)
+                    + CONF.replace("notify /etc/n.sh", "track_script { s }"))
+            .spec();
+
+    assertEquals(isMarked, spec.contains("# fill in: init_fail of s"), spec);
+  }
+
   @Test
   void theTablesOfALoopAreLeftToFillIn() {
     Imported imported = KeepalivedSamples.imported("nat-routes");

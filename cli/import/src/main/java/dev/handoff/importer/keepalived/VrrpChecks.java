@@ -240,6 +240,10 @@ final class VrrpChecks {
           "every node and viewer can read a spec: put this check into a script that only root can read");
     }
     boolean isScript = kind.equals("script");
+    if (!isScript) {
+      reportProcessArguments(block);
+    }
+    reportDelayedFirstPass(block);
     int quorum = (int) block.takeNumber("quorum", 1);
     List<String> command =
         isScript ? parseCommandLine(text) : buildProcessCheckCommand(text, quorum);
@@ -267,6 +271,35 @@ final class VrrpChecks {
         toClampedDuration(timeout),
         Math.clamp((long) block.takeNumber("fall", 1), 1, Monitor.Retry.MAX_FALL),
         toClampedDuration(failureTimeout));
+  }
+
+  /** Marks a process with arguments, because a monitor compares only the name of a process. */
+  private void reportProcessArguments(Directive block) {
+    for (Directive line : block.takeChildren("process")) {
+      if (line.words().size() > 2) {
+        remarks.add(
+            Kind.LEFT_OUT,
+            line,
+            "the arguments of " + block.word(1),
+            "any process of this program now passes the check: give the monitor a pid-file, or check the server's port");
+      }
+    }
+  }
+
+  /**
+   * Marks {@code init_fail} where it delays a node. With it, a script must pass {@code rise} times
+   * after keepalived's start, and without it only once.
+   */
+  private void reportDelayedFirstPass(Directive block) throws MalformedConfigurationException {
+    if (block.takeNumber("rise", 1) > 1) {
+      for (Directive line : block.takeChildren("init_fail")) {
+        remarks.add(
+            Kind.LEFT_OUT,
+            line,
+            "init_fail of " + block.word(1),
+            "after a boot, the first pass counts, without waiting for 'rise': let the script fail until the node is ready");
+      }
+    }
   }
 
   private static List<String> parseCommandLine(String text) {
