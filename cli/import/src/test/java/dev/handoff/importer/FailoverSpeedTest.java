@@ -1,6 +1,7 @@
 package dev.handoff.importer;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.handoff.importer.draft.ImportResult.Imported;
@@ -25,6 +26,36 @@ final class FailoverSpeedTest {
           """)
   void aRaisedAdvertIntervalLengthensTheTimeouts(String interval, String keys) {
     Samples.assertSpecContains(importInstance("advert_int " + interval), keys);
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          vrrp_down_timer_adverts 6 | '' | link: {timeout: 3s} nodes:
+          '' | down_timer_adverts 15 | link: {timeout: 7500ms} heartbeat: {timeout: 15s} nodes:
+          vrrp_down_timer_adverts 15 | down_timer_adverts 4;advert_int 2 | link: {timeout: 4s}
+          '' | down_timer_adverts 6;advert_int 0.5 | link: {timeout: 1500ms} nodes:
+          vrrp_down_timer_adverts 6;vrrp_strict | '' | link: {} nodes:
+          vrrp_strict | down_timer_adverts 6;strict_mode off | link: {timeout: 3s} nodes:
+          vrrp_down_timer_adverts 6 | down_timer_adverts 101 | link: {timeout: 3s} nodes:
+          """)
+  void theToleratedPauseFollowsTheNumberOfMissedAdverts(String global, String own, String keys) {
+    Imported imported =
+        Samples.imported(
+            "global_defs {;%s;};vrrp_instance v {;virtual_ipaddress { 10.0.0.5/24 };%s;}"
+                .formatted(global, own)
+                .replace(';', '\n'));
+
+    Samples.assertSpecContains(imported, keys);
+    assertFalse(imported.spec().contains("down_timer_adverts"), imported::spec);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"down_timer_adverts 1, 1s", "advert_int 0.1, 300ms"})
+  void saysThatAShorterTimeThanItsDefaultIsNotKept(String line, String time) {
+    assertRemarked(importInstance(line), "carried over differently: v: a failover after " + time);
   }
 
   @ParameterizedTest

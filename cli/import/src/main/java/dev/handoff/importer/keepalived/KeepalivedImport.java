@@ -34,13 +34,15 @@ import org.jspecify.annotations.Nullable;
 public final class KeepalivedImport {
   /**
    * Matches the keywords that a spec does not need, because they configure only the VRRP protocol
-   * or the keepalived process.
+   * or the keepalived process. According to keepalived.conf(5) of 2.3.3, none of them changes which
+   * node is elected or when, except {@code vrrp_strict} and {@code init_fail}. {@link VrrpRole} and
+   * {@link VrrpChecks} read those two where they have such an effect.
    */
   private static final String UNNEEDED_KEYWORDS =
       "interface|authentication|version|debug|accept|use_vmac|vmac_.*|garp_.*|dont_track_primary"
           + "|max_auto_priority|process_names|lvs_id|init_fail|promote_secondaries"
           + "|vrrp_(script|track_process|version|strict|garp_.*|min_garp|gna_interval|mcast_group[46]"
-          + "|check_unicast_src|skip_check_adv_addr|(lower|higher)_prio_.*|down_timer_adverts|iptables|ipsets"
+          + "|check_unicast_src|skip_check_adv_addr|(lower|higher)_prio_.*|iptables|ipsets"
           + "|(rt_)?priority|no_swap|cpu_affinity|rlimit_rttime|process_name|netlink_.*|rx_bufs_.*)";
 
   private final Remarks remarks;

@@ -13,6 +13,7 @@ import dev.handoff.importer.draft.Remarks;
 import dev.handoff.importer.model.MalformedConfigurationException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -33,7 +34,7 @@ final class VrrpGroup {
   private final NotifyScripts scripts;
   private final Map<String, VrrpRole> roles = new LinkedHashMap<>();
 
-  private double advertSeconds;
+  private Duration toleratedPause = LinkDraft.DEFAULT_PAUSE;
 
   VrrpGroup(String name, Remarks remarks, Source.Finder finder) {
     this.name = name;
@@ -55,15 +56,9 @@ final class VrrpGroup {
         .orElseThrow();
   }
 
-  /**
-   * Returns how long the owner may send no heartbeats before a failover. If {@code advert_int} is
-   * above its default of 1 s, the result is three advertisement intervals, as in VRRP. Otherwise it
-   * is Handoff's default.
-   */
+  /** Returns the longest {@linkplain VrrpTiming#readToleratedPause pause} of the instances. */
   Duration toleratedPause() {
-    return advertSeconds > 1
-        ? Duration.ofMillis(10 * Math.round(advertSeconds * 100)).multipliedBy(3)
-        : LinkDraft.DEFAULT_PAUSE;
+    return toleratedPause;
   }
 
   VrrpChecks checks() {
@@ -108,17 +103,8 @@ final class VrrpGroup {
           instance.word(1),
           "its group has the priority and the preemption of " + existingRole.instance().word(1));
     }
-    for (Directive line : instance.takeChildren("advert_int")) {
-      if (line.word(1).matches("[0-9]{0,3}\\.[0-9]+|[0-9]{1,3}")) {
-        advertSeconds = Math.max(advertSeconds, Double.parseDouble(line.word(1)));
-      } else {
-        remarks.add(
-            Kind.CHANGED,
-            line,
-            "advert_int",
-            "it is not a number of seconds, so the default applies");
-      }
-    }
+    Duration pause = VrrpTiming.readToleratedPause(nodeConfig, instance, remarks);
+    toleratedPause = Collections.max(List.of(toleratedPause, pause));
   }
 
   /**

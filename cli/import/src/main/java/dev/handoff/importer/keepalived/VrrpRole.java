@@ -52,7 +52,8 @@ record VrrpRole(
         Duration.ofSeconds(waits ? Math.round(Double.parseDouble(delay)) : 0));
   }
 
-  private static boolean isStrict(Directive nodeConfig, Directive instance) {
+  /** Returns whether keepalived runs the instance in strict mode. */
+  static boolean isStrict(Directive nodeConfig, Directive instance) {
     List<Directive> ownSetting = instance.takeChildren("strict_mode");
     return ownSetting.isEmpty()
         ? nodeConfig.takeChildren("global_defs").stream()
