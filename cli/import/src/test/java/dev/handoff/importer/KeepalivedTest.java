@@ -318,7 +318,7 @@ final class KeepalivedTest {
           } | true | k.conf:5:1: unexpected }
           global_defs { | true | k.conf:5: this block is not closed
           vrrp_instance w { priority high } | true | k.conf:5: priority needs a number
-          include k.conf | true | does a file include itself?
+          include k.conf | true | does a file include itself
           """)
   void refusesMalformedInputWithItsPlace(String line, String script, String message)
       throws IOException {

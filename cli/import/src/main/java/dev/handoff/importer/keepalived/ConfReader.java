@@ -1,12 +1,11 @@
 package dev.handoff.importer.keepalived;
 
+import dev.handoff.importer.draft.Remarks;
 import dev.handoff.importer.model.MalformedConfigurationException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -29,18 +28,22 @@ public final class ConfReader {
   private static final Pattern HOST_CONDITION = Pattern.compile("\\s*+@(\\^?)(\\S++)\\s*+(.*)");
   private static final Pattern ROUTER_ID =
       Pattern.compile("(?m)^[ \\t]*+(?:global_defs[ \\t{]++)?router_id[ \\t\"]++([\\w.-]++)");
-  private static final Pattern VARIABLE_DEFINITION = Pattern.compile("\\$(\\w+)\\s*=(.*)");
-  private static final Pattern VARIABLE_REFERENCE = Pattern.compile("\\$\\{(\\w+)}|\\$(\\w+)");
+  private static final Pattern REPETITION = Pattern.compile("\\s*+(~SEQ|~LST).*");
 
   private final Source.Finder finder;
+  private final Remarks remarks;
   private final String host;
   private final Deque<Directive> openBlocks = new ArrayDeque<>();
-  private final Map<String, String> definitions = new HashMap<>();
+  private final Parameters parameters = new Parameters();
   private @Nullable Directive lastDirective;
   private int lineCount;
   private int includeDepth;
 
-  private ConfReader(Source.Finder finder, String host) {
+  /** Whether the next line belongs to the value of a parameter that has several lines. */
+  private boolean inDefinition;
+
+  private ConfReader(Source.Finder finder, Remarks remarks, String host) {
+    this.remarks = remarks;
     this.host = host;
     this.finder = finder;
   }
@@ -52,14 +55,15 @@ public final class ConfReader {
 
   /**
    * Parses a file and its included files, and returns a root block that contains their directives.
-   * If an {@code include} matches no file, the directive itself stays in the result.
+   * If an {@code include} matches no file, the directive itself stays in the result. Adds a remark
+   * for each line whose parameters or repetitions are not expanded.
    *
    * @throws MalformedConfigurationException if braces or quotes do not match, or if the input is
    *     too large
    */
-  static Directive read(Source source, Source.Finder finder)
+  static Directive read(Source source, Source.Finder finder, Remarks remarks)
       throws MalformedConfigurationException {
-    ConfReader reader = new ConfReader(finder, inferHostName(source.text()));
+    ConfReader reader = new ConfReader(finder, remarks, inferHostName(source.text()));
     reader.openBlocks.push(new Directive(source.name(), 0, List.of()));
     reader.parseFile(source);
     Directive block = reader.openBlocks.pop();
@@ -99,48 +103,91 @@ public final class ConfReader {
       boolean applies = condition.group(2).equals(host) == condition.group(1).isEmpty();
       return applies ? condition.group(3) : "";
     }
-    Matcher definition = VARIABLE_DEFINITION.matcher(condition.group(3));
+    Matcher definition = Parameters.DEFINITION.matcher(condition.group(3));
     if (!definition.matches()) {
       return line;
     }
     // The host is unknown, so use the variable's first definition, which lets us parse the rest of
     // the file. Omit the value from the returned line, because that line will be reported and the
     // value may be a password.
-    definitions.putIfAbsent(definition.group(1), definition.group(2).strip());
+    if (!parameters.isDefined(definition.group(1))) {
+      parameters.define(definition.group(1), definition.group(2));
+    }
+    inDefinition = Parameters.isContinued(line);
     return "@" + condition.group(1) + condition.group(2) + " " + definition.group(1);
   }
 
   private void parseFile(Source source) throws MalformedConfigurationException {
     int lineNumber = 0;
-    for (String originalLine : source.text().lines().toList()) {
+    for (String line : source.text().lines().toList()) {
       lineNumber++;
-      String raw =
-          originalLine.length() > MAX_LINE_LENGTH ? originalLine : applyHostCondition(originalLine);
-      String line =
-          raw.length() > MAX_LINE_LENGTH
-              ? raw
-              : VARIABLE_REFERENCE
-                  .matcher(raw)
-                  .replaceAll(use ->
-                      Matcher.quoteReplacement(
-                          definitions.getOrDefault(
-                              use.group(use.group(1) == null ? 2 : 1), use.group())));
       if (++lineCount > MAX_LINES
           || line.length() > MAX_LINE_LENGTH
           || openBlocks.size() + includeDepth > MAX_DEPTH) {
-        throw new MalformedConfigurationException(
-            source.name(),
-            lineNumber,
-            0,
-            "too long or nested too deeply; does a file include itself?");
+        throw tooLargeError(source.name(), lineNumber);
       }
-      Matcher definition = VARIABLE_DEFINITION.matcher(raw.strip());
-      if (definition.matches()) {
-        definitions.put(definition.group(1), line.substring(line.indexOf('=') + 1).strip());
+      if (inDefinition) {
+        // A comment line ends the value too: see findings/keepalived-comment-cuts-parameter.sh.
+        inDefinition = Parameters.isContinued(line);
       } else {
-        parseLine(source.name(), lineNumber, line);
+        parseLine(source.name(), lineNumber, preprocess(source.name(), lineNumber, line));
       }
     }
+  }
+
+  /**
+   * Evaluates a line's host condition, and then stores its definition or expands its parameters.
+   * Returns the text that is left to parse.
+   */
+  private String preprocess(String file, int lineNumber, String originalLine)
+      throws MalformedConfigurationException {
+    String line = applyHostCondition(originalLine);
+    if (!Parameters.DEFINITION.matcher(line.strip()).matches()) {
+      // The result can be a definition, as that of $ADDRESS${N}=10.0.0.5 is.
+      line = expandParameters(file, lineNumber, line);
+    }
+    Matcher definition = Parameters.DEFINITION.matcher(line.stripLeading());
+    if (definition.matches()) {
+      parameters.define(definition.group(1), definition.group(2));
+      inDefinition = Parameters.isContinued(line);
+      return "";
+    }
+    Matcher repetition = REPETITION.matcher(line);
+    if (repetition.matches()) {
+      remarks
+          .setFile(file)
+          .reportLeftOut(
+              lineNumber,
+              repetition.group(1),
+              "a repetition is not expanded: write its lines here and import again");
+      return "";
+    }
+    return line;
+  }
+
+  private String expandParameters(String file, int lineNumber, String originalLine)
+      throws MalformedConfigurationException {
+    String line = originalLine;
+    for (int depth = 0; depth <= MAX_DEPTH && line.length() <= MAX_LINE_LENGTH; depth++) {
+      String expanded =
+          parameters.expandOnce(
+              line,
+              (name, advice) ->
+                  remarks.setFile(file).reportLeftOut(lineNumber, "$" + name, advice));
+      if (expanded.equals(line)) {
+        return line;
+      }
+      line = expanded;
+    }
+    throw tooLargeError(file, lineNumber);
+  }
+
+  private static MalformedConfigurationException tooLargeError(String file, int lineNumber) {
+    return new MalformedConfigurationException(
+        file,
+        lineNumber,
+        0,
+        "too long or nested too deeply; does a file include itself, or a parameter use itself?");
   }
 
   private void parseLine(String file, int lineNumber, String text)

@@ -75,7 +75,7 @@ public final class KeepalivedImport {
       throws MalformedConfigurationException {
     List<Directive> parsedConfigs = new ArrayList<>();
     for (Source source : sources) {
-      parsedConfigs.add(ConfReader.read(source, finder));
+      parsedConfigs.add(ConfReader.read(source, finder, remarks));
     }
     List<String> nodeNames = chooseNodeNames(parsedConfigs);
     for (int i = 0; i < parsedConfigs.size(); i++) {
