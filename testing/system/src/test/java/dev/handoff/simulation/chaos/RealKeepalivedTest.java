@@ -10,6 +10,7 @@ import dev.handoff.events.OperatorCommand;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.Service;
 import dev.handoff.importer.KeepalivedPair;
+import dev.handoff.importer.ParameterSamples.Sample;
 import dev.handoff.importer.draft.ImportResult.Imported;
 import dev.handoff.simulation.fault.Fault;
 import dev.handoff.simulation.fault.FaultKind;
@@ -29,10 +30,12 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * Runs the real keepalived beside the spec that was imported from its files, lets the same checks
- * fail and recover in both, and compares where the address is after each step.
+ * fail and recover in both, and compares where the address is after each step. It also compares the
+ * effect of a pause, and the expansion of parameters.
  *
  * <p>keepalived runs in real time, one pair after the other. The production controller and beacons
  * run the spec in the simulation, so that it keeps its delays and limits. Only the cluster's name
@@ -120,6 +123,48 @@ final class RealKeepalivedTest extends ScriptedCluster {
     }
 
     assertEquals(marked, checksThatNeverMovedTheGroup(pair, steps), steps::toString);
+  }
+
+  /** The pair advertises every 0.4 s, so 20 missed advertisements are 8 s. */
+  @ParameterizedTest(name = "{0}: a pause of {1} s")
+  @CsvSource({
+    "down_timer_adverts 20, 5, false",
+    "down_timer_adverts 20, 12, true",
+    "down_timer_adverts 20;strict_mode, 5, true",
+    "down_timer_adverts 3, 5, true"
+  })
+  void aPausedOwnerLosesTheAddressOnlyIfItDoesInKeepalived(
+      String settings, int seconds, boolean failsOver) throws Exception {
+    KeepalivedPair pair = new KeepalivedPair("priority 110;" + settings, settings, "0");
+    Duration pause = Duration.ofSeconds(seconds);
+    Imported imported = pair.writeAndImport(folder);
+    assertTrue(imported.complete(), imported::spec);
+    try (RunningKeepalived keepalived = new RunningKeepalived(pair, folder)) {
+      keepalived.start();
+      assertEquals("a", keepalived.ownerWith(Set.of()));
+      assertEquals(failsOver, keepalived.failsOverDuringPauseOfA(pause), "keepalived");
+    }
+    apply(boot(imported.spec().replace("cluster: imported", "cluster: c")));
+    pass(STEP);
+    assertEquals("a", handoffOwner());
+
+    Runnable resume = begin("a", FaultKind.NODE_FREEZE);
+    pass(pause);
+    resume.run();
+    // Let a move finish that has begun, but do not wait for the failback.
+    pass(Duration.ofSeconds(20));
+
+    assertEquals(failsOver ? "b" : "a", handoffOwner(), imported::spec);
+  }
+
+  @ParameterizedTest
+  @MethodSource("dev.handoff.importer.ParameterSamples#all")
+  void theImportExpandsParametersAsKeepalivedDoes(Sample sample) throws Exception {
+    String dump = RunningKeepalived.dumpConfiguration(sample.conf(), folder);
+
+    // The dump has each word of the command in single quotes.
+    String command = dump.replaceFirst("(?s).*Command = ([^\n]*).*", "$1").replace("'", "");
+    assertEquals(command.strip(), sample.importedCommand());
   }
 
   /**

@@ -4,6 +4,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.handoff.importer.KeepalivedPair;
 import dev.handoff.testbed.Namespace;
+import dev.handoff.testing.Program;
 import dev.handoff.testing.Tool;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -16,6 +17,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Stream;
 
 /** The real keepalived on both nodes of a {@link KeepalivedPair}, each in a network namespace. */
 final class RunningKeepalived implements AutoCloseable {
@@ -57,28 +59,29 @@ final class RunningKeepalived implements AutoCloseable {
     namespaceOf("a").sh("ip address add 10.0.0.11/24 dev eth0; ip link set eth0 up");
     namespaceOf("b").sh("ip address add 10.0.0.12/24 dev eth0; ip link set eth0 up");
     for (String node : KeepalivedPair.NODES) {
-      startOn(node);
+      startIn(namespaceOf(node), folder, node);
       await().atMost(PATIENCE).until(() -> holders().equals(List.of("a")));
     }
   }
 
-  private void startOn(String node) throws IOException {
+  private static void startIn(Namespace namespace, Path folder, String node, String... options)
+      throws IOException {
     String files = folder.resolve(node).toString();
     // Raise the priority, because a master that a busy machine delays would lose the address.
     ProcessBuilder builder =
         new ProcessBuilder(
-            namespaceOf(node)
-                .command(
-                    "nice",
-                    "--adjustment=-15",
-                    Tool.KEEPALIVED.path().toString(),
-                    "--vrrp",
-                    "--dont-fork",
-                    "--log-console",
-                    "--no-syslog",
-                    "--use-file=" + files + ".conf",
-                    "--pid=" + files + ".pid",
-                    "--vrrp_pid=" + files + "-vrrp.pid"));
+            namespace.command(
+                "nice",
+                "--adjustment=-15",
+                Tool.KEEPALIVED.path().toString(),
+                "--vrrp",
+                "--dont-fork",
+                "--log-console",
+                "--no-syslog",
+                "--use-file=" + files + ".conf",
+                "--pid=" + files + ".pid",
+                "--vrrp_pid=" + files + "-vrrp.pid"));
+    builder.command(Stream.concat(builder.command().stream(), Stream.of(options)).toList());
     builder.environment().put("NODE", node);
     builder.redirectErrorStream(true).redirectOutput(Path.of(files + ".log").toFile()).start();
   }
@@ -114,6 +117,20 @@ final class RunningKeepalived implements AutoCloseable {
     return Objects.requireNonNull(last.get()).getFirst();
   }
 
+  /**
+   * Stops all processes of a for a while, and returns whether b has taken the address meanwhile.
+   */
+  boolean failsOverDuringPauseOfA(Duration pause) throws InterruptedException {
+    String signal = "kill -%s $(ip netns pids " + namespaceOf("a").name() + ")";
+    Program.shell(signal.formatted("STOP")).run().orFail();
+    try {
+      Thread.sleep(pause);
+      return holders().contains("b");
+    } finally {
+      Program.shell(signal.formatted("CONT")).run().orFail();
+    }
+  }
+
   private long countRuns(String name) {
     return folder.resolve(name + ".runs").toFile().length();
   }
@@ -126,6 +143,23 @@ final class RunningKeepalived implements AutoCloseable {
 
   private Namespace namespaceOf(String node) {
     return Objects.requireNonNull(namespaces.get(node));
+  }
+
+  /** Runs keepalived as the host a with this configuration, and returns its dump of it. */
+  static String dumpConfiguration(String conf, Path folder) throws IOException {
+    Files.writeString(folder.resolve("a.conf"), conf);
+    Namespace namespace = Namespace.create("dump");
+    try {
+      namespace.sh("ip link add eth0 type veth peer name eth1");
+      startIn(namespace, folder, "a", "--dump-conf", "--config-id=a");
+      return await("the dump")
+          .atMost(PATIENCE)
+          .until(
+              () -> Files.readString(folder.resolve("a.log")),
+              log -> log.contains("------< Interfaces >------"));
+    } finally {
+      namespace.remove();
+    }
   }
 
   /** Ends both daemons, and removes their network. */
