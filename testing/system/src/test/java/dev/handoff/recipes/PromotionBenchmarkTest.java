@@ -69,7 +69,8 @@ final class PromotionBenchmarkTest extends RecipeCase {
     startWatchers();
     List<double[]> rounds = new ArrayList<>();
     for (int i = 0; i < SWITCHOVERS; i++) {
-      play(Event.SWITCHOVER);
+      // The mails are not checked, because the warning 'flapping' replaces them after ten moves.
+      assertTrue(trial.play(Event.SWITCHOVER).isServed());
       VirtualMachine primary = trial.owner();
       double promoted = last(primary, "patroni", "promoted self to leader");
       double[] round = {
