@@ -12,6 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The parameters of a keepalived.conf are expanded as by keepalived, or their line is marked. */
 final class ParametersTest {
@@ -41,6 +42,9 @@ final class ParametersTest {
           $A=${_INSTANCE} | script "/bin/true ${A}" | in:7: not carried over: $_INSTANCE
           $A=a\\#b | script "/bin/true ${A}" | in:7: not carried over: $A: a value with an escaped
           $L=@a fall 2 | script /bin/true;$L | in:8: not carried over: @a fall
+          $U="http://localhost/" | script "/bin/true ${U}" | in:7: not carried over: the end of the command of x
+          $A=one | script "/bin/true $A" | in:7: not carried over: $A: keepalived does not expand it here
+          @a $A=one;@b $M= \\;fall 2 | script /bin/true | in:2: not carried over: a continued line
           $M=fall 2 \\;rise 2 | script /bin/true;$M | in:9: not carried over: $M: a value of several
           '' | script /bin/true;~SEQ(N, 2, 2) fall $N | in:8: not carried over: ~SEQ: a repetition
           """)
@@ -50,6 +54,26 @@ final class ParametersTest {
 
     assertFalse(imported.complete());
     assertTrue(imported.remarks().toString().contains(remark), imported.remarks()::toString);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"$P =s3cret", "$P=s3cret;$P = other", "$DB-P=s3cret"})
+  void marksAMistypedDefinitionWithoutShowingAValue(String definitions) {
+    Imported imported = Samples.imported(new Sample(definitions, "script /bin/true", "").conf());
+
+    Samples.assertSpecContains(imported, "keepalived takes this for no definition");
+    assertFalse((imported.spec() + imported.remarks()).contains("s3cret"), imported::spec);
+  }
+
+  @Test
+  void marksAQuotedProcessWithArguments() {
+    String conf =
+        new Sample("$P=\"python3 /srv/app.py\"", "process $P", "")
+            .conf()
+            .replace("vrrp_script", "vrrp_track_process")
+            .replace("track_script", "track_process");
+
+    Samples.assertSpecContains(Samples.imported(conf), "# fill in: the arguments of x");
   }
 
   @Test

@@ -28,6 +28,7 @@ public final class ConfReader {
   private static final Pattern HOST_CONDITION = Pattern.compile("\\s*+@(\\^?)(\\S++)\\s*+(.*)");
   private static final Pattern ROUTER_ID =
       Pattern.compile("(?m)^[ \\t]*+(?:global_defs[ \\t{]++)?router_id[ \\t\"]++([\\w.-]++)");
+  private static final Pattern ASSIGNMENT = Pattern.compile("\\s*+(\\$[^\\s={]++)\\s*+=.*");
   private static final Pattern REPETITION = Pattern.compile("\\s*+(~SEQ|~LST).*");
 
   private final Source.Finder finder;
@@ -142,7 +143,23 @@ public final class ConfReader {
   private String preprocess(String file, int lineNumber, String originalLine)
       throws MalformedConfigurationException {
     String line = applyHostCondition(originalLine);
+    if (line.isEmpty() && Parameters.isContinued(originalLine)) {
+      reportLeftOut(
+          file, lineNumber, "a continued line for another host", "delete it and import again");
+      inDefinition = true;
+      return "";
+    }
     if (!Parameters.DEFINITION.matcher(line.strip()).matches()) {
+      Matcher mistyped = ASSIGNMENT.matcher(line);
+      if (mistyped.matches()) {
+        // Report only the name, because the value may be a password.
+        reportLeftOut(
+            file,
+            lineNumber,
+            mistyped.group(1),
+            "keepalived takes this for no definition: write $NAME=VALUE, with only letters, digits and '_' before the '='");
+        return "";
+      }
       // The result can be a definition, as that of $ADDRESS${N}=10.0.0.5 is.
       line = expandParameters(file, lineNumber, line);
     }
@@ -154,15 +171,26 @@ public final class ConfReader {
     }
     Matcher repetition = REPETITION.matcher(line);
     if (repetition.matches()) {
-      remarks
-          .setFile(file)
-          .reportLeftOut(
-              lineNumber,
-              repetition.group(1),
-              "a repetition is not expanded: write its lines here and import again");
+      reportLeftOut(
+          file,
+          lineNumber,
+          repetition.group(1),
+          "a repetition is not expanded: write its lines here and import again");
       return "";
     }
+    for (String name : parameters.findDefinedNamesIn(line)) {
+      reportLeftOut(
+          file,
+          lineNumber,
+          "$" + name,
+          "keepalived does not expand it here: if you mean its value, write ${%s} and import again"
+              .formatted(name));
+    }
     return line;
+  }
+
+  private void reportLeftOut(String file, int lineNumber, String what, String advice) {
+    remarks.setFile(file).reportLeftOut(lineNumber, what, advice);
   }
 
   private String expandParameters(String file, int lineNumber, String originalLine)
@@ -171,9 +199,7 @@ public final class ConfReader {
     for (int depth = 0; depth <= MAX_DEPTH && line.length() <= MAX_LINE_LENGTH; depth++) {
       String expanded =
           parameters.expandOnce(
-              line,
-              (name, advice) ->
-                  remarks.setFile(file).reportLeftOut(lineNumber, "$" + name, advice));
+              line, (name, advice) -> reportLeftOut(file, lineNumber, "$" + name, advice));
       if (expanded.equals(line)) {
         return line;
       }

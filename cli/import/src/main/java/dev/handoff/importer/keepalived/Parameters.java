@@ -24,6 +24,8 @@ final class Parameters {
   private static final Pattern USE =
       Pattern.compile("\\$\\{(\\w++)(?:(?<=\\{_RANDOM)[ 0-9]++)?}|\\$(\\w++)(?=[ \\t,)]|$)");
 
+  private static final Pattern NAME = Pattern.compile("\\$(\\w++)");
+
   /** Matches the text before a comment. Only double quotes and a backslash protect a '#' or '!'. */
   private static final Pattern BEFORE_COMMENT =
       Pattern.compile("(?:\\\\.?|\"(?:\\\\.?|[^\"\\\\])*+\"?|[^#!\"\\\\])*+");
@@ -52,6 +54,16 @@ final class Parameters {
 
   boolean isDefined(String name) {
     return values.containsKey(name);
+  }
+
+  /** Returns the defined names that follow a dollar sign in a line, outside its comment. */
+  List<String> findDefinedNamesIn(String line) {
+    return NAME.matcher(withoutComment(line))
+        .results()
+        .map(name -> name.group(1))
+        .filter(this::isDefined)
+        .distinct()
+        .toList();
   }
 
   /** Defines or redefines a parameter from the text after its equals sign. */

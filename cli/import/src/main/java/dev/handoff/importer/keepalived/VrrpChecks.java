@@ -240,7 +240,9 @@ final class VrrpChecks {
           "every node and viewer can read a spec: put this check into a script that only root can read");
     }
     boolean isScript = kind.equals("script");
-    if (!isScript) {
+    if (isScript) {
+      reportWordsAfterCommand(block);
+    } else {
       reportProcessArguments(block);
     }
     reportDelayedFirstPass(block);
@@ -273,10 +275,26 @@ final class VrrpChecks {
         toClampedDuration(failureTimeout));
   }
 
+  /**
+   * Marks a script whose command is not one word or one quoted text, for example because a
+   * parameter has put further quotes into it. The rest is not shown, because it may be a password.
+   */
+  private void reportWordsAfterCommand(Directive block) {
+    for (Directive line : block.takeChildren("script")) {
+      if (line.words().size() > 2) {
+        remarks.add(
+            Kind.LEFT_OUT,
+            line,
+            "the end of the command of " + block.word(1),
+            "put the whole command into one pair of double quotes, with none inside, and import again");
+      }
+    }
+  }
+
   /** Marks a process with arguments, because a monitor compares only the name of a process. */
   private void reportProcessArguments(Directive block) {
     for (Directive line : block.takeChildren("process")) {
-      if (line.words().size() > 2) {
+      if (line.words().size() > 2 || line.word(1).strip().contains(" ")) {
         remarks.add(
             Kind.LEFT_OUT,
             line,
