@@ -62,6 +62,23 @@ final class UnsupportedAgentsTest {
     Samples.assertSpecContains(importGroupWith("pacemaker:attribute"), "server depends on x");
   }
 
+  @Test
+  void aCloneOfAnAgentThatIsLeftOutIsNotSaidToRunEverywhere() {
+    Imported imported =
+        Samples.imported(
+            """
+            node a
+            node b
+            primitive server systemd:web
+            primitive queue ocf:heartbeat:rabbitmq-cluster
+            clone queues queue
+            order first Mandatory: queues server
+            """);
+
+    Samples.assertSpecContains(imported, "it needs a running Pacemaker");
+    assertFalse(imported.remarks().toString().contains("every node"), imported.remarks()::toString);
+  }
+
   private static Imported importGroupWith(String agent) {
     return Samples.imported(
         """

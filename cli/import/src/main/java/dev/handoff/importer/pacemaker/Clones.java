@@ -98,6 +98,12 @@ final class Clones {
     }
   }
 
+  private static boolean hasUnsupportedAgent(Primitive primitive) {
+    return primitive.agent().standard().equals("ocf")
+        && !Probes.isPingResource(primitive)
+        && UnsupportedAgents.findReason(primitive.agent()) != null;
+  }
+
   /** Returns all reasons why a clone cannot be a plain service on every node. */
   private List<String> unsupportedReasons(Clone clone) throws MalformedConfigurationException {
     List<String> reasons = new ArrayList<>();
@@ -127,6 +133,12 @@ final class Clones {
     }
     if (clone.primitives().anyMatch(p -> UnsupportedAgents.needsCorosync(p.agent()))) {
       reasons.add("it needs Corosync");
+    } else if (clone.primitives().allMatch(Clones::hasUnsupportedAgent)) {
+      clone
+          .primitives()
+          .map(p -> UnsupportedAgents.findReason(p.agent()))
+          .distinct()
+          .forEach(reasons::add);
     }
     if (clone
         .primitives()
