@@ -52,11 +52,11 @@ controller/handover/Handovers:
     becomes: "if (true) {"
 controller/handover/AddressCheck:
   - name: takes an accepted call for a verified move
-    was: "!mayBeStale && destination.equals("
-    becomes: "context.hasMadeMoveCalls() || !mayBeStale && destination.equals("
+    was: "(!mayBeStale && areShownAtDestination("
+    becomes: "context.hasMadeMoveCalls() || (!mayBeStale && areShownAtDestination("
   - name: one address at the owner is enough
-    was: ".allMatch(\n            address -> !mayBeStale"
-    becomes: ".anyMatch(address -> !mayBeStale"
+    was: ".allMatch(address -> destination.equals("
+    becomes: ".anyMatch(address -> destination.equals("
   - name: does not report that the cloud refuses
     was: "if (!refusals.isEmpty()) {"
     becomes: "if (false) {"
