@@ -55,6 +55,18 @@ markdown_extensions:
 
 nav:
   - Home: README.md
+  - Handbook:
+      - How Handoff works: handbook/architecture.md
+      - Try it and install it: handbook/install.md
+      - Set up on AWS: handbook/init.md
+      - Check your service: handbook/checks.md
+      - When a group moves: handbook/moves.md
+      - Operate a cluster: handbook/operate.md
+      - Change the spec: handbook/change-spec.md
+      - Get paged: handbook/notifications.md
+      - Prevent split brain: handbook/split-brain.md
+      - Guarantees: handbook/guarantees.md
+      - Before production: handbook/production.md
   - I was paged: guides/paged.md
   - Common questions: questions.md
   - What do you run?:
@@ -73,44 +85,33 @@ nav:
       - Docker Compose: guides/docker-compose.md
       - Your own check or script: guides/own-check.md
       - TLS certificates: guides/certificates.md
-  - Start:
-      - Try it in the lab: get-started/lab.md
-      - Install the command: get-started/install.md
-      - Set up on AWS: get-started/init.md
+  - Other ways to set up:
+      - Set up on Oracle Cloud: get-started/oci.md
       - Install with SAM: get-started/sam.md
       - Set up on AWS manually: get-started/aws.md
-      - Set up on Oracle Cloud: get-started/oci.md
       - Auto Scaling groups: guides/auto-scaling.md
       - Ansible: guides/ansible.md
       - cloud-init: guides/cloud-init.md
-      - Prevent split brain: explanation/split-brain.md
+      - From Pacemaker: guides/from-pacemaker.md
+      - From keepalived: guides/from-keepalived.md
+      - What the import converts: reference/import.md
+      - macOS, no root, proxies: reference/other-systems.md
       - Acceptance test: guides/acceptance.md
-      - Production checklist: guides/production-checklist.md
-  - Operate:
-      - Connect and switch over: guides/operate.md
-      - Patch or reboot a node: guides/patch.md
+  - Tasks:
       - Why did it not fail over?: guides/troubleshoot.md
-      - Prefer a node, and fail back: guides/failback.md
-      - When a group moves: explanation/moves.md
-      - Test a failover: guides/drill.md
+      - Patch or reboot a node: guides/patch.md
       - Add an address: guides/add-address.md
       - Add a second cluster: guides/second-cluster.md
       - Replace a node: guides/replace-node.md
       - Apply from a pipeline: guides/pipeline.md
       - Upgrade: guides/upgrade.md
-      - Slack and PagerDuty: guides/notifications.md
       - Prometheus: guides/prometheus.md
       - Run a hook: guides/hooks.md
+      - Stop a cluster overnight: guides/overnight.md
       - When the store is down: explanation/store-outage.md
       - Take over manually: guides/manual-takeover.md
       - Uninstall: guides/uninstall.md
-  - Migrate:
-      - From Pacemaker: guides/from-pacemaker.md
-      - From keepalived: guides/from-keepalived.md
-      - What the import converts: reference/import.md
   - Reference:
-      - How it works, and a glossary: explanation/architecture.md
-      - Guarantees: explanation/guarantees.md
       - Commands: reference/commands.md
       - cluster.yaml: reference/cluster-yaml.md
       - beacon.yaml: reference/beacon-yaml.md
@@ -118,6 +119,7 @@ nav:
       - Monitors and probes: reference/monitors.md
       - The beacon: reference/beacon.md
       - The peer link: explanation/peer-link.md
+      - Defaults and options of init: reference/init-options.md
       - Status: reference/status.md
       - Doctor: reference/doctor.md
       - Dashboard: reference/dashboard.md

@@ -1,4 +1,4 @@
-"""A Lambda function that forwards Handoff's alerts. See docs/guides/notifications.md."""
+"""A Lambda function that forwards Handoff's alerts. See docs/handbook/notifications.md."""
 
 import json
 import os

@@ -28,7 +28,7 @@ resource "aws_sns_topic_subscription" "alerts" {
   depends_on = [aws_sqs_queue_policy.alerts]
 }
 
-# This queue stands for a paging service. It has the filter policy of docs/guides/notifications.md.
+# This queue stands for a paging service. It has the filter policy of docs/handbook/notifications.md.
 resource "aws_sqs_queue" "pages" {
   name                    = "${var.run}-pages"
   sqs_managed_sse_enabled = true

@@ -51,6 +51,7 @@ final class SpecsMatchInitTest {
   static final List<Shown> SHOWN =
       List.of(
           new Shown("../../README.md", HAPROXY, ""),
+          new Shown("../../docs/handbook/init.md", "elastic-ip --service haproxy --port 8080", ""),
           new Shown("../../docs/get-started/aws.md", NGINX, ""),
           new Shown("haproxy/cluster.yaml", HAPROXY, ""),
           new Shown("haproxy/private-ip.yaml", PRIVATE_IP + "haproxy --port 80", ""),

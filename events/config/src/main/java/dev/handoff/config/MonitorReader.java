@@ -28,7 +28,7 @@ final class MonitorReader {
   static final Duration DEFAULT_INTERVAL = Monitor.DEFAULT_INTERVAL;
 
   /** The default timeout of a monitor, unless its interval is shorter. */
-  static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(20);
+  private static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(20);
 
   /**
    * The default number of consecutive failed checks ({@code fall}) after which a monitor fails. It

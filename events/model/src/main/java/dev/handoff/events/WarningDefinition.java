@@ -11,7 +11,6 @@ import org.jspecify.annotations.Nullable;
  * {@link Warning#fillPlaceholders} replaces.
  *
  * @param title the condition in a few words, as {@code status} and the history show it
- * @param condition the condition as the manual's table explains it, in Markdown
  * @param delay how long the condition must last before it is alerted
  * @param occurrences the number of events after which the alert is sent, or 0 if the condition is
  *     not a series of events
@@ -26,7 +25,6 @@ import org.jspecify.annotations.Nullable;
 public record WarningDefinition(
     Severity severity,
     String title,
-    String condition,
     Duration delay,
     int occurrences,
     @Nullable MildCase mild,
@@ -93,7 +91,6 @@ public record WarningDefinition(
     return new WarningDefinition(
         severity,
         title,
-        "",
         Duration.ZERO,
         0,
         null,

@@ -37,7 +37,7 @@ class FaultTableTest {
 
       Interrupted work is resumed by the nodes' [reminders](handover.md#interrupted-work). Only an address that another tool moves waits for the schedule.
 
-      `FaultTableTest` generates this page from the production code in virtual time. See also the [guarantees](../docs/explanation/guarantees.md).
+      `FaultTableTest` generates this page from the production code in virtual time. See also the [guarantees](../docs/handbook/guarantees.md).
 
       ## Two events
 
@@ -62,7 +62,7 @@ class FaultTableTest {
 
       | check | what it demands |
       | --- | --- |
-      | `served-if-possible` | No client waits for longer than 45 s, or 90 s after a hang, while a node is well and the [documented limits](../docs/explanation/guarantees.md#limits) let it serve. The time begins again with each event. |
+      | `served-if-possible` | No client waits for longer than 45 s, or 90 s after a hang, while a node is well and the [documented limits](../docs/handbook/guarantees.md#limits) let it serve. The time begins again with each event. |
       | `nothing-for-the-dead` | No group is given to a machine that has been off for longer than `heartbeat.timeout`. |
       | `status-agrees` | Whenever the cluster has settled, `status` says what the clients get. It may say "unknown" only about a node that cannot report. |
 

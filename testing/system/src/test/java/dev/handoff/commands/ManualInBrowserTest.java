@@ -106,7 +106,7 @@ final class ManualInBrowserTest {
     "notify script, hooks",
     "manual failover, operate",
     "maintenance mode, operate",
-    "failback, failback",
+    "failback, moves",
     "alerts, alerts|notifications",
     "upgrade, upgrade",
     "status, status",
@@ -114,9 +114,9 @@ final class ManualInBrowserTest {
     "not failing over, troubleshoot",
     "uninstall, uninstall",
     "reboot a node, patch",
-    "failback automatically when primary comes back, failback",
+    "failback automatically when primary comes back, moves",
     "make failover faster, architecture",
-    "stop flapping, failback",
+    "stop flapping, moves",
     "grafana dashboard, prometheus",
     "amazon linux 2023, beacon",
     "use a third server, replace-node",
@@ -161,8 +161,7 @@ final class ManualInBrowserTest {
 
   @Test
   void pagesFitAPhoneAndLoadNothingFromElsewhere() throws IOException {
-    for (String page :
-        List.of("index", "get-started/init", "guides/paged", "guides/troubleshoot")) {
+    for (String page : List.of("index", "handbook/init", "guides/paged", "guides/troubleshoot")) {
       open(page + ".html", PHONE);
 
       assertFalse(browser.holds("document.documentElement.scrollWidth > " + PHONE), page);

@@ -16,8 +16,8 @@ import java.util.regex.Pattern;
  */
 @SuppressWarnings("ImmutableEnumChecker") // No reader has any state.
 public enum Excerpt {
-  INIT_COMMAND("get-started/init.md", "## In a script", block("sh", "handoff init")),
-  INIT_NEXT_COMMANDS("get-started/init.md", "## Run the commands", block("sh")),
+  INIT_COMMAND("handbook/init.md", "## Generate the configuration", promptedCommands()),
+  INIT_NEXT_COMMANDS("handbook/init.md", "## Run the commands", block("sh")),
   SAM_COMMANDS("get-started/sam.md", "## Run four commands", block("sh", "handoff init")),
 
   OCI_RIGHTS("get-started/oci.md", "## 1. Check your rights and your network", block("text")),
@@ -190,6 +190,12 @@ public enum Excerpt {
           blocks(section, "", language).stream().filter(block -> block.contains(part)).toList();
       return blocks.size() == 1 ? blocks.getFirst().lines().toList() : List.of();
     };
+  }
+
+  /** Reads the commands that a transcript shows after the prompt {@code $}. */
+  private static Reader promptedCommands() {
+    return section ->
+        section.stream().filter(line -> line.startsWith("$ ")).map(l -> l.substring(2)).toList();
   }
 
   /** Reads the commands of all numbered steps. */

@@ -217,7 +217,7 @@ class StableNamesTest {
       if (line.startsWith("## ")) {
         place = line.startsWith("## handoff ") ? line.substring("## ".length()) : page;
         names.add(place);
-      } else if (line.startsWith("| `")) {
+      } else if (line.startsWith("| `") || line.startsWith("| [`")) {
         for (Matcher name = NAME.matcher(line.substring(0, line.indexOf(" |", 1))); name.find(); ) {
           names.add(place + " " + name.group(1));
         }

@@ -238,7 +238,7 @@ final class InitCommandTest {
             .substring(out.toString().indexOf("If your own Terraform"))
             .split("\nRun these commands in that directory:\n\n", -1);
 
-    String guide = Files.readString(Path.of("../../docs/get-started/init.md"));
+    String guide = Files.readString(Path.of("../../docs/handbook/init.md"));
     assertTrue(guide.contains("```text\n" + parts[0] + "```"), parts[0]);
     assertTrue(guide.contains("```sh\n" + parts[1].indent(-2) + "```"), parts[1]);
   }

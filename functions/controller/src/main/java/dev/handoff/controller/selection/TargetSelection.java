@@ -46,7 +46,7 @@ import org.jspecify.annotations.Nullable;
  *   <li>{@link LastResort}: failures exclude a node only while the group can run elsewhere.
  * </ol>
  *
- * <p>Add any new rule to one of these layers. docs/explanation/moves.md explains them to users.
+ * <p>Add any new rule to one of these layers. internals/special-cases.md lists them in words.
  * {@link OwnerWaits} does not change the choice of a node, but may delay the move.
  */
 public final class TargetSelection {

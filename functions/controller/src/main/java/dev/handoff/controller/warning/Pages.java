@@ -21,8 +21,8 @@ import org.jspecify.annotations.Nullable;
  * keep_firing_for} in Prometheus. If the condition returns sooner, no new page is sent. A page that
  * has returned soon after its all-clear stays open for {@link #EXTENSION_AFTER_RETURN} longer.
  *
- * <p>This class only decides which events are written. Keeping a page open delays no placement and
- * no handover.
+ * <p>Keeping a page open delays no placement and no handover. It can bring a failover forward,
+ * because a group at its move limit may stop waiting for its owner while the page is open.
  */
 public final class Pages {
 

@@ -24,7 +24,7 @@ class AlertsPageTest {
   @Test
   void theTableOfWarningsShowsTheirDefinitions() throws IOException {
     List<String> page = new ArrayList<>(Files.readAllLines(PAGE));
-    int first = page.indexOf("| `warning.kind` | Condition | Raised after | Severity |") + 2;
+    int first = page.indexOf("| `warning.kind` | Raised after | Severity |") + 2;
     while (page.get(first).startsWith("|")) {
       page.remove(first);
     }
@@ -48,8 +48,8 @@ class AlertsPageTest {
     if (mild != null && mild.severity() != definition.severity()) {
       severity += "; " + Kebab.of(mild.severity()) + " " + mild.when();
     }
-    return "| `%s` | %s | %s | %s |"
-        .formatted(Kebab.of(kind), definition.condition(), delay, severity);
+    return "| [`%1$s`](../guides/paged.md#%1$s) | %2$s | %3$s |"
+        .formatted(Kebab.of(kind), delay, severity);
   }
 
   private static String span(Duration delay) {

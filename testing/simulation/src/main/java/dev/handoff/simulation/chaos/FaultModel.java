@@ -15,8 +15,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The assumptions under which a promise of docs/explanation/guarantees.md is made. {@link
- * ModelFaults} draws only faults that meet them, so the promise's checker needs no exception.
+ * The assumptions under which a promise of docs/handbook/guarantees.md is made. {@link ModelFaults}
+ * draws only faults that meet them, so the promise's checker needs no exception.
  */
 public enum FaultModel {
   /** Every fault of the catalogue. Only the invariants are checked, with their exceptions. */

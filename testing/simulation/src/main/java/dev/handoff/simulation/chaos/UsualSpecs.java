@@ -35,7 +35,7 @@ final class UsualSpecs {
         address.interfaceService().stream()
             .map(service -> service.stopTimeout().multipliedBy(2))
             .reduce(Duration.ofSeconds(10), Duration::plus);
-    // These are the settings of docs/explanation/split-brain.md.
+    // These are the settings of docs/handbook/split-brain.md.
     String selfFencing =
         """
         heartbeat: {interval: 2s, timeout: %dms}

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The part of {@link NoMoveWithoutReason} that checks every warning and every handover that the
  * journal attributes to a failed outside check. The check must really have passed before and failed
- * recently, and the rules in docs/reference/monitors.md must allow the move.
+ * recently, and the rules in internals/special-cases.md must allow the move.
  *
  * <p>A move is <em>tentative</em> if the old owner had not passed the check since it got the group,
  * or if the new owner has failed before. The controller may undo a tentative move once, and must

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  * <p>A move is <em>tentative</em> if it takes the group from an owner that has not passed the check
  * since it got the group. The node that reported the failure may itself be the blocked one, so
  * Handoff may have to undo such a move. The controller calls it a guess. See "A new owner that
- * never passes" in docs/reference/monitors.md.
+ * never passes" in internals/special-cases.md.
  */
 final class OutsideCheckExpectations {
   /**

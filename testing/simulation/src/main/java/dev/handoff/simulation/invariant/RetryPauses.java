@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * over while the group's owner is failing ({@link Excuse#RETRY_PAUSE}).
  *
  * <p>Handoff tries such a node again in an <em>attempt</em>, and the pause between attempts grows
- * from 3 to 30 minutes. See "When is a failed node tried again?" in docs/explanation/moves.md. This
+ * from 3 to 30 minutes. See "When is a failed node tried again?" in docs/handbook/moves.md. This
  * class computes the pause from the moves and attempts in the journal. It ignores the due time that
  * the controller announces, because that time could be wrong.
  */

@@ -31,8 +31,8 @@
  *   <li>{@code nothing-crashes}: no class, because the simulation reports crashes directly
  * </ul>
  *
- * <p>A <em>promise</em> from docs/explanation/guarantees.md is checked only under a fault model,
- * which is a selection of faults that meets the promise's conditions. It needs no exceptions:
+ * <p>A <em>promise</em> from docs/handbook/guarantees.md is checked only under a fault model, which
+ * is a selection of faults that meets the promise's conditions. It needs no exceptions:
  *
  * <ul>
  *   <li>{@code no-harm}: {@link HealthyOwnerKeepsServing}

@@ -19,7 +19,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Both nodes are stopped in the evening, as docs/guides/operate.md describes. */
+/** Both nodes are stopped in the evening, as docs/guides/overnight.md describes. */
 final class StoppedOvernightTest extends ScriptedCluster {
 
   private static final String SPEC =

@@ -25,7 +25,7 @@ final class SubscribersTest {
           .toList();
 
   @ParameterizedTest
-  @ValueSource(strings = {"docs/guides/notifications.md", "docs/guides/hooks.md"})
+  @ValueSource(strings = {"docs/handbook/notifications.md", "docs/guides/hooks.md"})
   void someAlertHasEachValueOfAFilterPolicy(String page) throws IOException {
     for (String policy :
         Shipped.names("filter policy.*\\s+```json([^`]+)```", Shipped.read(page))) {
@@ -43,7 +43,7 @@ final class SubscribersTest {
   void theAcceptanceTestTriesTheManualsFilterForPages() throws IOException {
     assertEquals(
         Shipped.names(
-            "filter policy.*\\s+```json\\s+(.+)", Shipped.read("docs/guides/notifications.md")),
+            "filter policy.*\\s+```json\\s+(.+)", Shipped.read("docs/handbook/notifications.md")),
         Shipped.names(
             "filter_policy += <<-EOT\\s+(.+)",
             Shipped.read("infra/terraform/acceptance/aws/alerts.tf")));

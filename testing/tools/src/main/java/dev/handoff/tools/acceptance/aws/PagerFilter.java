@@ -10,8 +10,8 @@ import java.util.List;
 import java.util.function.Predicate;
 
 /**
- * Checks the filter policy for pages in docs/guides/notifications.md, by comparing a queue that has
- * this filter with one that has none.
+ * Checks the filter policy for pages in docs/handbook/notifications.md, by comparing a queue that
+ * has this filter with one that has none.
  *
  * <p>The filter matches message attributes. AWS's guide says that SNS does not send attributes with
  * {@code MessageStructure=json}, which alerts use. If that is true, the filter drops every alert.
