@@ -34,6 +34,9 @@ public final class SpecEffects {
   private final PlacementPreview placement;
   private final List<String> lines = new ArrayList<>();
 
+  /** The lines about removed services that keep running, even after maintenance has ended. */
+  private final List<String> leftRunning = new ArrayList<>();
+
   /**
    * The groups that must restart because of an {@code order} constraint. Each is mapped to the
    * group whose move or restart forces it to restart.
@@ -91,6 +94,7 @@ public final class SpecEffects {
     if (before.maintenance() && !lines.isEmpty()) {
       lines.addFirst("maintenance is on, so this happens only when it ends:");
     }
+    lines.addAll(0, leftRunning);
   }
 
   /**
@@ -195,8 +199,15 @@ public final class SpecEffects {
           addInterruptingEffect(service.name() + " RESTARTS on all nodes");
         }
       } else if (!kept && (everywhere || runs)) {
-        addInterruptingEffect(
-            service.name() + " STOPS on " + (everywhere ? "all nodes" : assignment.owner()));
+        if (before.maintenance() && !isInNextSpec(service)) {
+          // In maintenance every service is unmanaged, and a beacon forgets a removed service that
+          // was unmanaged without stopping it.
+          leftRunning.add(
+              service.name() + " is not stopped, because it is removed during maintenance");
+        } else {
+          addInterruptingEffect(
+              service.name() + " STOPS on " + (everywhere ? "all nodes" : assignment.owner()));
+        }
       }
     }
     for (Address address : oldGroup.addresses()) {
@@ -206,6 +217,14 @@ public final class SpecEffects {
         lines.add(before.displayNameOf(address) + " stays where it is, and no longer fails over");
       }
     }
+  }
+
+  /** Returns whether any group of the next spec has the service's name or runs its program. */
+  private boolean isInNextSpec(Service service) {
+    return next.spec().hasResource(service.name())
+        || next.spec().groups().stream()
+            .flatMap(group -> group.services().stream())
+            .anyMatch(other -> other.kind().isSameProgram(service.kind()));
   }
 
   /**

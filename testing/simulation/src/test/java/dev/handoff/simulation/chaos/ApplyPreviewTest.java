@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.handoff.controller.operation.ApplyPreview;
 import dev.handoff.simulation.invariant.Fact;
 import java.time.Duration;
+import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
@@ -109,6 +110,23 @@ class ApplyPreviewTest extends ScriptedCluster {
     assertEquals(effects, String.join("; ", preview.effects()));
     assertEquals(stops, String.join(" ", stopped));
     assertEquals(!stopped.isEmpty(), preview.interrupts());
+  }
+
+  @Test
+  void saysThatAServiceRemovedInMaintenanceKeepsRunning() {
+    start(SPEC);
+    maintenance(true);
+    String next = SPEC.replace("cron: {type: systemd, unit: cron}", "");
+
+    ApplyPreview preview = preview(next);
+    apply(next);
+    pass(Duration.ofMinutes(1));
+    maintenance(false);
+
+    assertEquals(List.of("a"), running("cron"));
+    assertEquals(
+        List.of("cron is not stopped, because it is removed during maintenance"),
+        preview.effects());
   }
 
   @Test
