@@ -21,7 +21,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -238,7 +240,13 @@ public final class SpecEffects {
       List<Service> oldServices, GroupSpec group, @Nullable String owner) {
     if (owner != null) {
       for (Address address : ChangedDefinitions.addressesToAssign(before, next, group)) {
-        lines.add(address.displayName() + " is assigned to " + owner);
+        findFormerOwner(address)
+            .filter(former -> !former.equals(owner))
+            .ifPresentOrElse(
+                former ->
+                    addInterruptingEffect(
+                        "%s MOVES from %s to %s".formatted(address.displayName(), former, owner)),
+                () -> lines.add(address.displayName() + " is assigned to " + owner));
       }
     }
     boolean earlierServiceStarts = false;
@@ -268,6 +276,18 @@ public final class SpecEffects {
       earlierStartsEverywhere |=
           everywhere && (starts || previous == null || previous.runs() != service.runs());
     }
+  }
+
+  /** Returns the owner of the group that gives up an address in the next spec, if there is one. */
+  private Optional<String> findFormerOwner(Address address) {
+    Predicate<GroupSpec> hasAddress =
+        group ->
+            group.addresses().stream().anyMatch(a -> a.displayName().equals(address.displayName()));
+    return before.spec().groups().stream()
+        .filter(hasAddress)
+        .filter(group -> next.spec().group(group.name()).filter(hasAddress).isEmpty())
+        .flatMap(group -> Stream.ofNullable(before.group(group.name()).owner()))
+        .findFirst();
   }
 
   /**

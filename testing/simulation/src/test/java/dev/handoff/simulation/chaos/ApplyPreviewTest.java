@@ -130,6 +130,28 @@ class ApplyPreviewTest extends ScriptedCluster {
   }
 
   @Test
+  void asksBeforeAnAddressJoinsAGroupOnAnotherNode() {
+    String spec =
+        """
+        cluster: c
+        nodes: {a: {interface: eni-a}, b: {interface: eni-b}}
+        groups:
+          db: {resources: {%s sql: {type: systemd, unit: sql}}}
+          web: {resources: {%s httpd: {type: systemd, unit: httpd}}}
+        constraints:
+          - {type: location, group: db, node: b, score: 100}
+          - {type: location, group: web, node: a, score: 100}
+        """;
+    String address = "ip: {type: elastic-ip, allocation: eipalloc-1},";
+    start(spec.formatted(address, ""));
+
+    ApplyPreview preview = preview(spec.formatted("", address));
+
+    assertEquals(List.of("eipalloc-1 MOVES from b to a"), preview.effects());
+    assertTrue(preview.interrupts());
+  }
+
+  @Test
   void namesTheRefusalOfTheController() {
     start(SPEC);
 
