@@ -263,6 +263,9 @@ controller/liveness/NodeStatusUpdate:
   - name: failures outlive a reboot
     was: "newBoot ? Map.of() : nodeRecord.failures()"
     becomes: "nodeRecord.failures()"
+  - name: counts the failures of an overtaken beat
+    was: "beat.sequence() > before.sequence()"
+    becomes: "beat.sequence() != before.sequence()"
   - name: failures expire a moment too early
     was: "expiry != null && now.isAfter(expiry)"
     becomes: "expiry != null && !now.isBefore(expiry)"

@@ -200,8 +200,10 @@ class PoisonBeatTest {
         IntStream.range(0, 210)
             .mapToObj("{\"resource\":\"s%d\",\"state\":\"failed\",\"failures\":1}"::formatted)
             .collect(Collectors.joining(","));
-    poison("node-b", beat("node-b", State.FAILED).replaceFirst("\\{\"resource\":[^}]*}", reports));
+    String failing = beat("node-b", State.FAILED).replaceFirst("\\{\"resource\":[^}]*}", reports);
     for (int seen : List.of(100, 200, 210, 210)) {
+      poison(
+          "node-b", failing.replaceFirst("(?<=\"sequence\":)7", "" + (sequenceOf("node-b") + 1)));
       cluster.evaluate(Trigger.BEAT);
       assertEquals(seen, cluster.events(ClusterEvent.ResourceFailed.class).size());
     }

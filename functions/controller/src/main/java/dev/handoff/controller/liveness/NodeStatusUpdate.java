@@ -251,6 +251,15 @@ public final class NodeStatusUpdate {
             ? before
             : LastBeat.of(beat.boot(), beat.sequence(), now);
     Map<String, Failures> failures = newBoot ? Map.of() : nodeRecord.failures();
+    List<Kill> kills = nodeRecord.kills();
+    // Take failures, recoveries and kills only from a heartbeat that is newer than the recorded
+    // one, because the store keeps the last write, and a slow call can overwrite a newer heartbeat.
+    // Such a heartbeat is still recorded as the last, so that liveness can measure its age, and so
+    // that a sequence number that was too high cannot hide failures until the next boot.
+    if (newBoot || beat.sequence() > before.sequence()) {
+      failures = updateFailureCounts(failures, beat);
+      kills = recordServiceKills(nodeRecord, beat);
+    }
     SelfFenced selfFenced =
         SelfFenced.afterBeat(
             newBoot ? null : nodeRecord.selfFenced(), beat, record.beatTimingOf(beat.node()));
@@ -258,8 +267,8 @@ public final class NodeStatusUpdate {
         nodeRecord
             .withPresence(presence)
             .withLastBeat(newest)
-            .withFailures(updateFailureCounts(failures, beat))
-            .withKills(recordServiceKills(nodeRecord, beat))
+            .withFailures(resetExpiredFailCounts(failures, beat.node()))
+            .withKills(kills)
             .withSelfFenced(selfFenced)
             .withDoubtedBeat(beatIdIfStillInDoubt(nodeRecord, beat));
     next = newBoot ? next.withReadinessOfNewBoot() : next;
@@ -375,15 +384,12 @@ public final class NodeStatusUpdate {
       if (after.count() > before.count() && !wasAlreadyAtThreshold) {
         if (events.size() >= MAX_EVENTS) {
           next.put(report.resource(), before);
-          // Leave this failure to the next evaluation, because the event limit is reached.
+          // Leave this failure to the next heartbeat, because the event limit is reached.
           continue;
         }
         events.add(createFailureEvent(beat, report, before, after, meta));
       }
       detectRecovery(beat, report, after, meta).ifPresent(events::add);
-      after =
-          resetFailCountIfExpired(
-              after, FailureExpiry.of(record, report.resource(), beat.node(), after));
       if (!after.equals(Failures.NONE)) {
         next.put(report.resource(), after);
       }
@@ -460,11 +466,17 @@ public final class NodeStatusUpdate {
   }
 
   /**
-   * Returns the failures with the fail-count reset if their expiry time has passed. As in
-   * Pacemaker, a failure still counts at exactly the {@code failure-timeout}, and a failure with
-   * {@code on-fail: block} never expires.
+   * Returns the failures with each fail-count reset whose expiry time has passed. As in Pacemaker,
+   * a failure still counts at exactly the {@code failure-timeout}, and a failure with {@code
+   * on-fail: block} never expires.
    */
-  private Failures resetFailCountIfExpired(Failures failures, @Nullable Instant expiry) {
-    return expiry != null && now.isAfter(expiry) ? failures.withAllForgiven() : failures;
+  private Map<String, Failures> resetExpiredFailCounts(
+      Map<String, Failures> byResource, String node) {
+    Map<String, Failures> next = new TreeMap<>(byResource);
+    next.replaceAll((resource, failures) -> {
+      Instant expiry = FailureExpiry.of(record, resource, node, failures);
+      return expiry != null && now.isAfter(expiry) ? failures.withAllForgiven() : failures;
+    });
+    return next;
   }
 }

@@ -10,6 +10,7 @@ import dev.handoff.controller.record.NodeRecord;
 import dev.handoff.controller.record.NodeRecord.Failures;
 import dev.handoff.controller.record.NodeRecord.Presence;
 import dev.handoff.events.Beat;
+import dev.handoff.events.KillReport;
 import dev.handoff.events.ResourceReport;
 import dev.handoff.events.ResourceReport.State;
 import dev.handoff.events.spec.GroupSpec;
@@ -58,22 +59,110 @@ class NodeStatusUpdateTest {
     assertEquals(0, countAfter(forgiven, "boot-1", 2, NOON));
   }
 
-  /** The fail-count after a beat of that boot with that counter. */
-  private static int countAfter(ClusterRecord record, String boot, long counter, Instant now) {
-    Beat beat =
-        Beat.builder("c", "n1", boot)
-            .sequence(8)
-            .uptime(Duration.ofSeconds(8))
-            .sent(now)
-            .resources(List.of(ResourceReport.basic("httpd", State.RUNNING, counter, null)))
-            .build();
-    return NodeStatusUpdate.apply(
-            record, new ClusterLiveness(Map.of("n1", LivenessVerdict.Alive.viaStore(beat))), now)
-        .node("n1")
-        .failures("httpd")
-        .count();
+  /** The beacon has restarted without its files, so its newer beat has a counter of zero. */
+  @Test
+  void anOvertakenBeatDoesNotCountAnOldFailureAgain() {
+    ClusterRecord failed = knowing(new Failures(1, 0, NOON, null, null, null));
+
+    ClusterRecord next = after(failed, beat(900, 0), beat(8, 1));
+
+    assertEquals(0, count(next));
   }
 
+  @Test
+  void anOvertakenBeatDoesNotCountWhenItIsReadAgain() {
+    ClusterRecord failed = knowing(new Failures(1, 0, NOON, null, null, null));
+
+    ClusterRecord next = after(failed, beat(900, 0), beat(8, 1), beat(8, 1));
+
+    assertEquals(0, count(next));
+  }
+
+  @Test
+  void anOvertakenBeatDoesNotUndoACleanup() {
+    ClusterRecord forgiven = knowing(new Failures(2, 2, null, null, null, null));
+
+    ClusterRecord next = after(forgiven, beat(6, 1), beat(8, 2));
+
+    assertEquals(0, count(next));
+  }
+
+  @Test
+  void anOvertakenBeatDoesNotReportARecovery() {
+    Beat failing =
+        beat(9, 1).toBuilder()
+            .resources(List.of(ResourceReport.basic("httpd", State.FAILED, 1, null)))
+            .build();
+    ClusterRecord failed = after(knowing(Failures.NONE), failing);
+
+    assertEquals(failed.outbox(), after(failed, beat(8, 0)).outbox());
+  }
+
+  @Test
+  void anOvertakenBeatDoesNotReportAnOldKill() {
+    KillReport kill = new KillReport("httpd", Duration.ofSeconds(1), "it did not stop");
+    Beat plain = beat(6, 0);
+    Beat old = plain.toBuilder().beacon(plain.beacon().withKills(List.of(kill))).build();
+
+    assertEquals(List.of(), after(knowing(Failures.NONE), old).outbox());
+  }
+
+  @Test
+  void failuresCountAgainAfterTheSequenceNumbersHaveRestarted() {
+    ClusterRecord next = after(knowing(Failures.NONE), beat(1, 1), beat(2, 1));
+
+    assertEquals(1, count(next));
+  }
+
+  @Test
+  void theFirstBeatOfABootCountsDespiteALowerSequenceNumber() {
+    ClusterRecord next = after(knowing(Failures.NONE), beat("boot-2", 1, 1, NOON));
+
+    assertEquals(1, count(next));
+  }
+
+  @Test
+  void failureExpiresWithoutANewBeat() {
+    ClusterRecord failed = knowing(new Failures(1, 0, NOON, null, null, null));
+
+    ClusterRecord next = after(failed, beat("boot-1", 7, 1, NOON.plus(TIMEOUT).plusNanos(1)));
+
+    assertEquals(0, count(next));
+  }
+
+  /** The fail-count after a beat of that boot with that counter. */
+  private static int countAfter(ClusterRecord record, String boot, long counter, Instant now) {
+    return count(after(record, beat(boot, 8, counter, now)));
+  }
+
+  private static int count(ClusterRecord record) {
+    return record.node("n1").failures("httpd").count();
+  }
+
+  /** Returns the record after one evaluation for each beat, at the time of that beat. */
+  private static ClusterRecord after(ClusterRecord record, Beat... beats) {
+    ClusterRecord next = record;
+    for (Beat beat : beats) {
+      var liveness = new ClusterLiveness(Map.of("n1", LivenessVerdict.Alive.viaStore(beat)));
+      next = NodeStatusUpdate.apply(next, liveness, beat.sent());
+    }
+    return next;
+  }
+
+  private static Beat beat(long sequence, long counter) {
+    return beat("boot-1", sequence, counter, NOON);
+  }
+
+  private static Beat beat(String boot, long sequence, long counter, Instant sent) {
+    return Beat.builder("c", "n1", boot)
+        .sequence(sequence)
+        .uptime(Duration.ofSeconds(sequence))
+        .sent(sent)
+        .resources(List.of(ResourceReport.basic("httpd", State.RUNNING, counter, null)))
+        .build();
+  }
+
+  /** Returns a record whose last beat of n1 is number 7 of boot-1. */
   private static ClusterRecord knowing(Failures httpd) {
     Service service =
         new Service(
