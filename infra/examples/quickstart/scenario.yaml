@@ -28,7 +28,10 @@ steps:
   - expect: {resource: httpd, node: node-a, fail-count: 0, within: 1m}
   - expect: {still: 2s, group: web, node: node-b}
 
-  - say: "3. node-b loses power. node-a notices, and gets the address back."
+  - say: >-
+      3. node-b loses power. node-a notices, and gets the address back.
+      This cluster has no peer link, so detection takes its heartbeat timeout of 4 s
+      instead of about 2 s, and then node-a has to start the web server.
   - stop-node: {node: node-b}
   - expect: {group: web, node: node-a, state: active, within: 1m}
   - expect: {address: address, node: node-a, within: 1m}
