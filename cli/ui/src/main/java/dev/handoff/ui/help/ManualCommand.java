@@ -97,7 +97,7 @@ public final class ManualCommand extends BaseCommand {
     return pages;
   }
 
-  private static String topicNameOf(String path) {
+  static String topicNameOf(String path) {
     return path.replaceFirst("(/README)?\\.md(#.*)?$", "").replaceFirst(".*/", "");
   }
 

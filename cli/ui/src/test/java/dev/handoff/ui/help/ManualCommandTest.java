@@ -1,11 +1,18 @@
 package dev.handoff.ui.help;
 
+import static java.util.Collections.frequency;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import picocli.CommandLine;
 
@@ -42,6 +49,24 @@ final class ManualCommandTest {
   @Test
   void withoutATopicThePagesAreListed() {
     assertTrue(read().lines().anyMatch(line -> line.matches("uninstall +Uninstall.*")));
+  }
+
+  @Test
+  void noTwoPagesOrAlertsShareAName() throws IOException {
+    Path docs = Path.of("../../docs");
+    List<String> names = new ArrayList<>();
+    try (Stream<Path> files = Files.walk(docs)) {
+      files
+          .map(Path::toString)
+          .filter(file -> file.endsWith(".md"))
+          .forEach(file -> names.add(ManualCommand.topicNameOf(file)));
+    }
+    Pattern.compile("<a id=\"(.+?)\">")
+        .matcher(Files.readString(docs.resolve("guides/paged.md")))
+        .results()
+        .forEach(alert -> names.add(alert.group(1)));
+
+    assertEquals(List.of(), names.stream().filter(name -> frequency(names, name) > 1).toList());
   }
 
   @Test
