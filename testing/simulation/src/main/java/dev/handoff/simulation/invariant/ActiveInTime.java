@@ -190,6 +190,9 @@ public final class ActiveInTime {
   private boolean isAllowedToStayDown(
       GroupSpec group, JournalState.GroupState state, List<String> eligibleNodes) {
     String owner = state.owner();
+    // A group keeps a lost owner if it can run nowhere else, so the journal alone does not show
+    // whether it is served.
+    boolean isServed = state.stage() == Stage.SERVED && owner != null && isAlive.test(owner);
     return isStoppedByOnFail(group)
         || (state.hold() instanceof Hold.StopFailed(String node)
             && mayStillRunGroup(group, node, eligibleNodes))
@@ -197,7 +200,7 @@ public final class ActiveInTime {
             && (isBlocked(group, owner) || newServiceAwaitsOtherNode(group, state, owner)))
         || (state.stage() == Stage.NEW && awaitsNodeWithAddress(group))
         || isColocatedWithStoppedGroup(group)
-        || (state.stage() != Stage.SERVED && isOrderedAfterStoppedGroup(group));
+        || (!isServed && isOrderedAfterStoppedGroup(group));
   }
 
   /**
@@ -284,14 +287,15 @@ public final class ActiveInTime {
   }
 
   /**
-   * Returns whether the group is settled on an owner that is not blocked, and that runs all of its
-   * services except those with {@code on-fail: ignore}.
+   * Returns whether the group is settled on a live owner that is not blocked, and that runs all of
+   * its services except those with {@code on-fail: ignore}.
    */
   private boolean isRunning(GroupSpec group) {
     JournalState.GroupState state = ledger.journal().group(group.name());
     String owner = state.owner();
     return owner != null
         && state.isServedBy(owner)
+        && isAlive.test(owner)
         && !isBlocked(group, owner)
         && group.services().stream()
             .allMatch(service ->

@@ -213,6 +213,14 @@ class ActiveInTimeTest {
   }
 
   @Test
+  void aGroupMayStayWithItsLostOwnerWhileItsPredecessorDoesNotRun() {
+    withDatabase(ORDER);
+    lost = "node-b";
+
+    assertEquals(List.of("db is NEW on null, though [node-a] may run it"), problems());
+  }
+
+  @Test
   void aSettledGroupIsJudgedAlthoughItsPredecessorIsStopped() {
     withDatabase(ORDER);
     cluster.truth.node("node-a").setRunning("httpd", true);
