@@ -12,6 +12,7 @@ import dev.handoff.events.spec.GroupSpec;
 import dev.handoff.events.spec.Resource;
 import dev.handoff.events.spec.Service;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -45,11 +46,7 @@ final class EligibleTargetOnly implements Invariant {
    */
   private static final Duration FAULT_AFTEREFFECT = Duration.ofMinutes(1);
 
-  /**
-   * How long after a switchover the group may still be rolled back. The new owner's probation lasts
-   * 10 seconds, and detecting a failure during the probation can take another minute.
-   */
-  private static final Duration ROLLBACK_WINDOW = Duration.ofSeconds(10).plus(FAULT_AFTEREFFECT);
+  private static final Duration PROBATION = Duration.ofSeconds(10);
 
   /** A switchover of a group away from the node {@code from}. */
   private record Switchover(String group, String from) {}
@@ -168,7 +165,7 @@ final class EligibleTargetOnly implements Invariant {
 
   /**
    * Updates the deadlines for rolling back the group's switchovers. A switchover has no deadline
-   * while the group is being handed over. It gets one, {@link #ROLLBACK_WINDOW} later, when a new
+   * while the group is being handed over. It gets one, {@link #rollbackWindow} later, when a new
    * owner serves the group. Any handover away from a node on standby counts as a switchover, even
    * if the node fails before the handover begins, because the probation starts with the command.
    */
@@ -184,10 +181,21 @@ final class EligibleTargetOnly implements Invariant {
         rollbackDeadlinesNanos.put(new Switchover(group, from), Long.MAX_VALUE);
       }
     } else if (event instanceof ClusterEvent.OwnerChanged ownerChange) {
-      long endNanos = nowNanos + ROLLBACK_WINDOW.toNanos();
+      long endNanos = nowNanos + rollbackWindow(truth).toNanos();
       rollbackDeadlinesNanos.replaceAll((switchover, until) ->
           switchover.group().equals(ownerChange.group()) ? Math.min(until, endNanos) : until);
     }
+  }
+
+  /**
+   * Returns how long after a switchover the group may still be rolled back. Detecting a failure
+   * during the probation can take a minute, or longer if the heartbeats are slow.
+   */
+  private static Duration rollbackWindow(GroundTruth truth) {
+    Ledger ledger = truth.ledger();
+    var beat = (ledger == null ? truth.initialSpec() : ledger.spec()).beat();
+    Duration untilUnreachable = beat.interval().plus(beat.quietDelay()).plus(beat.timeout());
+    return PROBATION.plus(Collections.max(List.of(FAULT_AFTEREFFECT, untilUnreachable)));
   }
 
   private static boolean isOnStandby(String node, GroundTruth truth) {

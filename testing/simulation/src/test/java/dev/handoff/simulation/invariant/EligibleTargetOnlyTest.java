@@ -363,6 +363,26 @@ class EligibleTargetOnlyTest {
     assertEquals(1, cluster.broken().size());
   }
 
+  @ParameterizedTest
+  @CsvSource({"120, 0", "131, 1"})
+  void slowHeartbeatsExtendTheTimeInWhichAStandbyMayBeWithdrawn(int seconds, int violations) {
+    CheckedCluster slow =
+        new CheckedCluster(
+            new EligibleTargetOnly(),
+            yaml -> yaml.replace("interval: 2s, timeout: 8s", "interval: 30s, timeout: 90s"));
+    slow.settles("node-a");
+    slow.truth.node("node-b").setOutOfContact(true, 0);
+    slow.pass(Duration.ofMinutes(5));
+    slow.grants(TestRecords.standby("node-a"));
+    slow.moves("node-a", "node-b", new Cause.NodeStandby("node-a"));
+    slow.pass(Duration.ofSeconds(seconds));
+
+    slow.commits(
+        new ClusterEvent.OperatorActed(new OperatorCommand.Online("node-a"), "the controller"));
+
+    assertEquals(violations, slow.broken().size());
+  }
+
   /** The owner seems to be lost before its switchover can begin. */
   @ParameterizedTest
   @CsvSource({"2, 0", "71, 1"})
