@@ -256,7 +256,7 @@ public final class NodeStatusUpdate {
     // one, because the store keeps the last write, and a slow call can overwrite a newer heartbeat.
     // Such a heartbeat is still recorded as the last, so that liveness can measure its age, and so
     // that a sequence number that was too high cannot hide failures until the next boot.
-    if (newBoot || beat.sequence() > before.sequence()) {
+    if (before == null || newBoot || beat.sequence() > before.sequence()) {
       failures = updateFailureCounts(failures, beat);
       kills = recordServiceKills(nodeRecord, beat);
     }
