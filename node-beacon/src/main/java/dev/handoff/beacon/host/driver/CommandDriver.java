@@ -5,6 +5,7 @@ import dev.handoff.beacon.host.exec.CommandRun.Result;
 import dev.handoff.beacon.host.exec.Programs;
 import dev.handoff.beacon.host.exec.Refusal;
 import dev.handoff.beacon.host.exec.Task;
+import dev.handoff.beacon.host.state.ServiceMarks;
 import dev.handoff.beacon.host.state.StateDirectory;
 import dev.handoff.beacon.loop.message.InspectionResult;
 import dev.handoff.beacon.loop.message.TaskResult;
@@ -12,8 +13,6 @@ import dev.handoff.events.spec.Service;
 import dev.handoff.events.spec.ServiceType;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -25,13 +24,6 @@ public final class CommandDriver implements ServiceDriver {
 
   private final StateDirectory state;
   private final AllowedCommands commands;
-
-  /**
-   * The names of the services whose stop command was killed, and that have since been found neither
-   * stopped nor healthy. A retry of the stop may fail at once, because the server has closed its
-   * port, and must not pass for the stop of a crashed server.
-   */
-  private final Set<String> servicesWithKilledStop = ConcurrentHashMap.newKeySet();
 
   public CommandDriver(StateDirectory state, AllowedCommands commands) {
     this.state = state;
@@ -56,24 +48,56 @@ public final class CommandDriver implements ServiceDriver {
 
   private InspectionResult inspect(Service service, @Nullable Duration sinceStart, Task task)
       throws InterruptedException {
+    String name = service.name();
     return switch (commands.run(commandSpecOf(service).monitor(), task)) {
-      case Result.Exited r when r.code() == 0 -> new InspectionResult.Runs(sinceStart);
+      case Result.Exited r when r.code() == 0 -> {
+        state.runningCommands().add(name);
+        yield new InspectionResult.Runs(sinceStart);
+      }
       case Result.Exited r when r.code() == NOT_RUNNING -> {
-        servicesWithKilledStop.remove(service.name());
+        recordStopped(service);
         yield InspectionResult.IsStopped.withoutFindings();
       }
       // The server may still be shutting down. That keeps other nodes from starting the service,
       // but this node may run its start command, or it could never serve again.
-      case Result.Exited _ when servicesWithKilledStop.contains(service.name()) ->
+      case Result.Exited _ when state.unfinishedStops().contains(name) ->
           new InspectionResult.InTransition();
       // Give no age if the monitor has passed since the start, because the start is then over.
       case Result.Exited _ when sinceStart != null ->
-          new InspectionResult.Runs(state.hasPassedSinceStart(service.name()) ? null : sinceStart);
+          new InspectionResult.Runs(state.hasPassedSinceStart(name) ? null : sinceStart);
       // Treat the other failures as stopped, because many scripts exit with 1 instead of the
       // standard 7 for "not running". A later start shows whether the service works.
-      case Result.Exited _ -> InspectionResult.IsStopped.withoutFindings();
+      case Result.Exited _ -> {
+        if (!task.isKilled()) {
+          recordStopped(service);
+        }
+        yield InspectionResult.IsStopped.withoutFindings();
+      }
+      case Result.NotRun _ when isStoppedWithoutPrograms(service) ->
+          InspectionResult.IsStopped.withoutFindings();
       case Result.NotRun r -> new InspectionResult.Unclear("monitor cannot be run: " + r.reason());
     };
+  }
+
+  /**
+   * Returns whether the service counts as stopped although its monitor cannot say so. Its monitor
+   * and its start command must both be missing, as they are on a backup if they lie on a disk that
+   * only the owner mounts. A process outlives the disk that it came from, so no beacon may have
+   * started the service or found it running since its last stop.
+   */
+  private boolean isStoppedWithoutPrograms(Service service) {
+    String name = service.name();
+    return !state.runningCommands().contains(name)
+        && !state.unfinishedStops().contains(name)
+        // A beacon of version 0.1.0 has left only this record of its start.
+        && state.findStartCommandPid(name).isEmpty()
+        && Programs.isKnownToBeMissing(commandSpecOf(service).monitor().getFirst())
+        && Programs.isKnownToBeMissing(commandSpecOf(service).start().getFirst());
+  }
+
+  private void recordStopped(Service service) {
+    state.runningCommands().remove(service.name());
+    state.unfinishedStops().remove(service.name());
   }
 
   @Override
@@ -81,11 +105,12 @@ public final class CommandDriver implements ServiceDriver {
     // Start the service only if its stop command is allowed too. Otherwise the service could never
     // be stopped and moved to another node.
     Optional<Refusal> refusal = findRefusal(service);
+    if (refusal.isPresent()) {
+      return toTaskResult(new Result.NotRun(refusal.get().reason()));
+    }
+    state.runningCommands().add(service.name());
     return toTaskResult(
-        refusal.isEmpty()
-            ? commands.runLogged(
-                commandSpecOf(service).start(), state.logFile(service.name()), task)
-            : new Result.NotRun(refusal.get().reason()));
+        commands.runLogged(commandSpecOf(service).start(), state.logFile(service.name()), task));
   }
 
   /**
@@ -93,39 +118,50 @@ public final class CommandDriver implements ServiceDriver {
    * stopped, and has the stop timeout to do so.
    *
    * <p>Any failure of the monitor is then enough, because many scripts fail to stop a server that
-   * has crashed. Only after a stop command was killed must the monitor report "not running",
-   * because a server whose shutdown hangs fails its monitor too. That holds even if the command
-   * exits with 0, as a script may when its child is killed before it.
+   * has crashed. Only after an {@linkplain StateDirectory#unfinishedStops unfinished stop} must the
+   * monitor report "not running". A server whose shutdown hangs fails its monitor too, and a retry
+   * of the stop may fail at once because the server has closed its port. A killed stop is
+   * unfinished even if the command exits with 0, as a script may when its child is killed before
+   * it.
    */
   @Override
   public TaskResult stop(Service service, Task task) throws InterruptedException {
+    ServiceMarks unfinishedStops = state.unfinishedStops();
+    boolean wasUnfinished = unfinishedStops.contains(service.name());
+    // Mark the stop before it runs, because the beacon may not live to see its end.
+    unfinishedStops.add(service.name());
     TaskResult outcome = toTaskResult(commands.run(commandSpecOf(service).stop(), task));
     boolean wasKilled = task.isKilled();
-    if (wasKilled) {
-      servicesWithKilledStop.add(service.name());
+    if (wasKilled || wasUnfinished) {
+      // A check that was under way when the stop began may have removed the mark.
+      unfinishedStops.add(service.name());
+    } else {
+      unfinishedStops.remove(service.name());
     }
     if ((outcome instanceof TaskResult.Ok && !wasKilled) || monitorProvesStop(service)) {
-      servicesWithKilledStop.remove(service.name());
+      recordStopped(service);
       return TaskResult.OK;
     }
     return outcome instanceof TaskResult.Ok ? TaskResult.Failed.of("was killed") : outcome;
   }
 
   private boolean monitorProvesStop(Service service) throws InterruptedException {
-    boolean mayHang = servicesWithKilledStop.contains(service.name());
+    boolean mayHang = state.unfinishedStops().contains(service.name());
     return Task.runWithTimeout(
         service.stopTimeout(),
         check ->
-            commands.run(commandSpecOf(service).monitor(), check) instanceof Result.Exited monitor
-                && (monitor.code() == NOT_RUNNING
-                    || (monitor.code() != 0 && !mayHang && !check.isKilled())));
+            switch (commands.run(commandSpecOf(service).monitor(), check)) {
+              case Result.Exited r ->
+                  r.code() == NOT_RUNNING || (r.code() != 0 && !mayHang && !check.isKilled());
+              case Result.NotRun _ -> isStoppedWithoutPrograms(service);
+            });
   }
 
   @Override
   public TaskResult check(Service service, Task task) throws InterruptedException {
     return switch (commands.run(commandSpecOf(service).monitor(), task)) {
       case Result.Exited r when r.code() == 0 -> {
-        servicesWithKilledStop.remove(service.name());
+        state.unfinishedStops().remove(service.name());
         state.recordPassSinceStart(service.name());
         yield new TaskResult.Ok(r.warning());
       }

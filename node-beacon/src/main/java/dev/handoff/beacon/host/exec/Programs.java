@@ -126,6 +126,16 @@ public final class Programs {
         : checkWriteAccess(found.get(), directory);
   }
 
+  /**
+   * Returns whether a program or its interpreter certainly does not exist. Returns false if the
+   * file system cannot tell, as when a mounted disk answers with I/O errors.
+   */
+  public static boolean isKnownToBeMissing(String program) {
+    return findRefusal(program, null).orElse(null) instanceof Refusal.MissingProgram
+        && expectedPath(program, null).stream()
+            .allMatch(file -> Files.notExists(file) || Files.exists(file));
+  }
+
   private static Refusal whyNotFound(String program, @Nullable String directory) {
     Path file = expectedPath(program, directory).orElse(null);
     return file != null && Files.isRegularFile(file)

@@ -18,7 +18,7 @@ public record SupervisedPid(long pid, long startedTicks) {
    * The kernel's id of the current boot. It is saved in pid files, because pids and start times
    * repeat after a reboot.
    */
-  private static final String BOOT_ID = readBootId();
+  public static final String BOOT_ID = readBootId();
 
   private static String readBootId() {
     try {

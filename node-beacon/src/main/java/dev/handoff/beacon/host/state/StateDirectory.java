@@ -56,6 +56,8 @@ import org.jspecify.annotations.Nullable;
  *       service, in the format of a pid file, until the service has been stopped;
  *   <li>{@code services/NAME.passed}: exists if the monitor of a command service has passed since
  *       that start;
+ *   <li>{@code services/NAME.running} and {@code services/NAME.stopping}: see {@link
+ *       #runningCommands} and {@link #unfinishedStops};
  *   <li>{@code lease}, {@code lease-plan.json} and {@code failures.json}: see {@code KillTimer} and
  *       {@link FailureFile}.
  * </ul>
@@ -69,6 +71,8 @@ public final class StateDirectory implements AutoCloseable {
   private final Path runtimeDirectory;
   private final String identity;
   private final UnitAliases unitAliases;
+  private final ServiceMarks runningCommands;
+  private final ServiceMarks unfinishedStops;
 
   /**
    * The channel that holds the directory's lock, or null if the directory was opened with {@link
@@ -89,6 +93,8 @@ public final class StateDirectory implements AutoCloseable {
     this.identity = identity;
     this.lockFile = lockFile;
     this.unitAliases = new UnitAliases(root.resolve("unit-aliases"), lockFile != null);
+    this.runningCommands = new ServiceMarks(startFolder(), ".running", lockFile != null);
+    this.unfinishedStops = new ServiceMarks(startFolder(), ".stopping", lockFile != null);
   }
 
   /**
@@ -246,6 +252,22 @@ public final class StateDirectory implements AutoCloseable {
 
   public UnitAliases unitAliases() {
     return unitAliases;
+  }
+
+  /**
+   * Returns the command services that a beacon has started or found running, and that have not been
+   * found stopped since.
+   */
+  public ServiceMarks runningCommands() {
+    return runningCommands;
+  }
+
+  /**
+   * Returns the command services whose stop command was killed or has outlived its beacon, and that
+   * have since been found neither stopped nor healthy.
+   */
+  public ServiceMarks unfinishedStops() {
+    return unfinishedStops;
   }
 
   public Path logFile(String service) {

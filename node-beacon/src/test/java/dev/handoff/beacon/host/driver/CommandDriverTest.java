@@ -1,5 +1,6 @@
 package dev.handoff.beacon.host.driver;
 
+import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -11,6 +12,7 @@ import dev.handoff.beacon.host.exec.Task;
 import dev.handoff.beacon.host.state.StateDirectory;
 import dev.handoff.beacon.loop.message.InspectionResult;
 import dev.handoff.beacon.loop.message.TaskResult;
+import dev.handoff.beacon.threads.Background;
 import dev.handoff.events.spec.Service;
 import dev.handoff.events.spec.ServiceType;
 import dev.handoff.testing.LinuxOnly;
@@ -18,6 +20,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.Future;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -29,6 +32,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests command services. A flag file stands in for the service. */
 class CommandDriverTest {
+
+  private static final InspectionResult STOPPED = InspectionResult.IsStopped.withoutFindings();
 
   @TempDir Path folder;
 
@@ -126,6 +131,113 @@ class CommandDriverTest {
     assertEquals(recovers ? TaskResult.OK : TaskResult.Failed.of("exited with 1"), retry);
   }
 
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aRestartedBeaconStillWaitsForAShutdownThatHangs(boolean stopWasKilled) throws Exception {
+    Task stop = new Task(1);
+    Path begun = folder.resolve("begun");
+    Service hangs = commands("true", "touch " + begun + "; exec sleep 1000", "exit 1");
+    CommandDriver first = driver;
+    Future<TaskResult> firstStop = Background.submit(() -> first.stop(hangs, stop));
+    try {
+      await().until(() -> Files.exists(begun));
+      if (stopWasKilled) {
+        stop.kill();
+        firstStop.get();
+      }
+
+      restartBeacon();
+
+      Service shuttingDown = commands("true", "exit 1", "exit 1");
+      assertEquals(new InspectionResult.InTransition(), driver.inspect(shuttingDown, new Task(2)));
+      assertEquals(TaskResult.Failed.of("exited with 1"), driver.stop(shuttingDown, new Task(3)));
+      assertEquals(TaskResult.Failed.of("exited with 1"), driver.stop(shuttingDown, new Task(4)));
+      assertEquals(TaskResult.OK, driver.stop(commands("true", "exit 1", "exit 7"), new Task(5)));
+      assertEquals(STOPPED, driver.inspect(shuttingDown, new Task(6)));
+    } finally {
+      stop.kill();
+      firstStop.get();
+    }
+  }
+
+  @Test
+  void aStopThatFailedByItselfIsNotTakenForAHungOneAfterARestart() throws Exception {
+    driver.stop(commands("true", "exit 1", "exit 0"), new Task(1));
+
+    restartBeacon();
+
+    assertEquals(TaskResult.OK, driver.stop(commands("true", "exit 1", "exit 1"), new Task(2)));
+  }
+
+  @Test
+  void aServiceWhoseDiskIsNotMountedIsStopped() throws Exception {
+    assertEquals(STOPPED, driver.inspect(onDisk(), new Task(1)));
+    assertEquals(STOPPED, driver.recheck(onDisk(), new Task(2)));
+  }
+
+  @Test
+  void aStartThatFoundNoProgramLeavesNothingToStop() throws Exception {
+    assertInstanceOf(TaskResult.Failed.class, driver.start(onDisk(), new Task(1)));
+
+    assertEquals(TaskResult.OK, driver.stop(onDisk(), new Task(2)));
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aServiceWhoseDiskVanishesMayStillRun(boolean adopted) throws Exception {
+    mountAndRun(adopted);
+
+    unmount();
+
+    assertMayStillRun();
+    restartBeacon();
+    assertMayStillRun();
+  }
+
+  @Test
+  @LinuxOnly
+  void aServiceThatThePreviousVersionStartedMayStillRunWithoutItsDisk() throws Exception {
+    state.recordStartCommandPid("web", SupervisedPid.of(ProcessHandle.current().pid()));
+
+    assertMayStillRun();
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aFormerOwnerHasStoppedTheServiceWhoseDiskItHasUnmounted(boolean adopted) throws Exception {
+    mountAndRun(adopted);
+    assertEquals(TaskResult.OK, driver.stop(onDisk(), new Task(2)));
+
+    unmount();
+    restartBeacon();
+
+    assertEquals(STOPPED, driver.inspect(onDisk(), new Task(3)));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1, false, true", "7, false, true", "1, true, false"})
+  void onlyAMonitorThatEndsByItselfShowsThatAnAdoptedServiceHasStopped(
+      int code, boolean killed, boolean stopped) throws Exception {
+    mountAndRun(true);
+    Task recheck = new Task(2);
+    if (killed) {
+      recheck.kill();
+    }
+    driver.recheck(commands("true", "true", "exit " + code), recheck);
+
+    unmount();
+
+    assertEquals(stopped, driver.recheck(onDisk(), new Task(3)).equals(STOPPED));
+  }
+
+  @Test
+  void aProgramThatCannotBeLookedUpIsNotMissing() throws Exception {
+    // A loop of links makes each lookup fail, as a disk with I/O errors does.
+    Files.createSymbolicLink(folder.resolve("disk"), folder.resolve("disk"));
+
+    assertMayStillRun();
+  }
+
   @Test
   void aKilledStopThatExitsWithZeroProvesNothing() throws Exception {
     LateKill kill = new LateKill(folder);
@@ -180,6 +292,37 @@ class CommandDriverTest {
     assertEquals(
         TaskResult.Failed.of("killed by SIGKILL"),
         driver.start(commands("exec sleep 1000", "true", "true"), task));
+  }
+
+  private void restartBeacon() throws IOException {
+    closesTheStateDirectory();
+    opensTheStateDirectory();
+  }
+
+  private void assertMayStillRun() throws InterruptedException {
+    assertInstanceOf(InspectionResult.Unclear.class, driver.inspect(onDisk(), new Task(11)));
+    assertInstanceOf(InspectionResult.Unclear.class, driver.recheck(onDisk(), new Task(12)));
+    assertInstanceOf(TaskResult.Failed.class, driver.stop(onDisk(), new Task(13)));
+  }
+
+  /** Returns a service whose only program lies in the folder that stands in for a shared disk. */
+  private Service onDisk() {
+    List<String> control = List.of(folder.resolve("disk/sh").toString(), "-c", "true");
+    return Plans.service("web", new ServiceType.Command(control, control, control));
+  }
+
+  private void mountAndRun(boolean adopted) throws Exception {
+    Files.createDirectory(folder.resolve("disk"));
+    Files.createSymbolicLink(folder.resolve("disk/sh"), Path.of("/bin/sh"));
+    if (adopted) {
+      assertEquals(new InspectionResult.Runs(null), driver.inspect(onDisk(), new Task(1)));
+    } else {
+      assertEquals(TaskResult.OK, driver.start(onDisk(), new Task(1)));
+    }
+  }
+
+  private void unmount() throws IOException {
+    Files.delete(folder.resolve("disk/sh"));
   }
 
   private Service flag() {

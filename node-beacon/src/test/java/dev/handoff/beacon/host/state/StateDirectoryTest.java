@@ -88,6 +88,33 @@ class StateDirectoryTest {
   }
 
   @Test
+  void ignoresMarksOfAnotherBoot() throws Exception {
+    Files.writeString(root.resolve("services/web.running"), "another-boot\n");
+    Files.writeString(root.resolve("services/web.stopping"), "another-boot\n");
+
+    assertFalse(state.runningCommands().contains("web"));
+    assertFalse(state.unfinishedStops().contains("web"));
+  }
+
+  @Test
+  void keepsAMarkInMemoryIfItCannotBeSaved() throws Exception {
+    Files.createDirectory(root.resolve("services/web.stopping"));
+
+    state.unfinishedStops().add("web");
+
+    assertTrue(state.unfinishedStops().contains("web"));
+  }
+
+  @Test
+  void anOperatorCanEndTheWaitForAStopByDeletingItsMark() throws Exception {
+    state.unfinishedStops().add("web");
+
+    Files.delete(root.resolve("services/web.stopping"));
+
+    assertFalse(state.unfinishedStops().contains("web"));
+  }
+
+  @Test
   void keepsThePlan() throws Exception {
     Plan plan = Plans.of("v1", Plans.process("web", List.of("web")));
     assertEquals(Optional.empty(), state.loadPlan());
