@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.gson.JsonElement;
 import com.google.gson.JsonNull;
@@ -41,6 +42,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.slf4j.helpers.NOPLogger;
 
 /**
@@ -56,6 +58,9 @@ class StoredFormatsTest extends ScriptedCluster {
   private static final Path STORED = Path.of("src/test/resources/stored");
   private static final Path SPEC_SAMPLES = Path.of("src/test/resources/spec-samples");
   private static final String BOOT = "boot-1";
+
+  /** Enough seeds to reach rare states, such as a wait for the owner at the move limit. */
+  private static final int SEEDS_OF_A_RELEASE = 120;
 
   /** Each line of such a file is one message. */
   private static final Map<String, Class<?>> MESSAGES =
@@ -108,6 +113,14 @@ class StoredFormatsTest extends ScriptedCluster {
         assertKept(file.getKey(), line, Json.read(line, file.getValue()));
       }
     }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"outage", "guess", "ownerWait", "pages"})
+  void theRecordsOfTheFirstReleaseIncludeTheStatesOfAnIncident(String member) throws IOException {
+    String records = Files.readString(STORED.resolve("0.1.0/records.jsonl"));
+
+    assertTrue(records.contains('"' + member + "\":"), "no sample has " + member);
   }
 
   @ParameterizedTest
@@ -177,7 +190,7 @@ class StoredFormatsTest extends ScriptedCluster {
     String version = System.getProperty("handoff.stored");
     Path release = version == null ? scratch : Files.createDirectory(STORED.resolve(version));
 
-    storeSamples(release, writer);
+    storeSamples(release, writer, version == null ? 1 : SEEDS_OF_A_RELEASE);
     Path specs = Files.createDirectory(release.resolve("specs"));
     for (SpecSample sample : SpecSample.find(SPEC_SAMPLES, "*.yaml")) {
       sample.recordIn(specs);
@@ -188,18 +201,23 @@ class StoredFormatsTest extends ScriptedCluster {
     anUpgradedBeaconFindsItsPlanItsFailuresAndItsLease(release, reader);
   }
 
-  private void storeSamples(Path release, Path folder) throws IOException {
-    List<Object> messages = new ArrayList<>();
+  private void storeSamples(Path release, Path folder, int seeds) throws IOException {
+    List<Object> messages = new ArrayList<>(MessageSamples.collect(seeds));
     start(SPEC);
     fault("a", FaultKind.SERVICE_CRASH).run();
     operate(OperatorCommand.Move.ordinary("web", "b", Lifetime.of(Duration.ofHours(1))));
     messages.add(record());
     pass(Duration.ofMinutes(1));
     messages.addAll(messagesNow());
-    begin("b", FaultKind.NODE_CRASH);
+    Runnable powerOn = begin("b", FaultKind.NODE_CRASH);
     pass(Duration.ofSeconds(8));
     messages.addAll(messagesNow());
     pass(Duration.ofMinutes(5));
+    messages.addAll(messagesNow());
+    // The returning node cannot reach the new owner, so the group moves on a guess.
+    machines.keySet().forEach(node -> begin(node, FaultKind.PORT_BLOCKED));
+    powerOn.run();
+    pass(Duration.ofMinutes(3));
     messages.addAll(messagesNow());
     messages.addAll(cloud.journal("c"));
     for (Map.Entry<String, Class<?>> file : MESSAGES.entrySet()) {
