@@ -13,7 +13,7 @@ import org.yaml.snakeyaml.nodes.ScalarNode;
  * not contain secrets, because everyone who may view the cluster can read it. A value that is an
  * absolute path causes no warning.
  */
-final class SecretNames {
+public final class SecretNames {
 
   private static final List<String> SECRET_SUFFIXES =
       List.of("password", "passwd", "passphrase", "secret", "token");
@@ -53,7 +53,7 @@ final class SecretNames {
    * Returns whether any word in the name suggests a secret. The name is split into words at
    * camel-case boundaries, and at characters other than letters and digits.
    */
-  private static boolean looksLikeSecret(String name) {
+  public static boolean looksLikeSecret(String name) {
     String spaced = name.replaceAll("(?<=[a-z0-9])(?=[A-Z])", " ").toLowerCase(Locale.ROOT);
     return Arrays.stream(spaced.split("[^a-z0-9]+", -1))
         .anyMatch(word ->

@@ -198,9 +198,14 @@ class FollowedPrimaryTest {
 
   @Test
   void aChangeIsReportedByTheKeyThatTheUserHasWritten() {
+    List<String> changes = SpecChanges.between(plain, plain.withProbes(List.of(CHECK))).details();
+
     assertEquals(
-        List.of("'follows' of web added"),
-        SpecChanges.between(plain, plain.withProbes(List.of(CHECK))));
+        List.of("groups.web.follows"),
+        changes.stream()
+            .map(line -> line.replaceFirst("(follows)\\..*", "$1"))
+            .distinct()
+            .toList());
   }
 
   @Test

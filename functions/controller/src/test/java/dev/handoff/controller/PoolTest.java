@@ -362,7 +362,7 @@ class PoolTest {
 
     assertEquals(List.of("i-1", "i-2"), nodes(cluster));
     assertEquals(
-        List.of("limits changed"),
+        List.of("limits.max-moves changed"),
         cluster.events(ClusterEvent.SpecApplied.class).getLast().changes());
   }
 

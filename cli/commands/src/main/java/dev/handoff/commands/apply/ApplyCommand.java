@@ -187,8 +187,8 @@ public final class ApplyCommand extends BaseCommand {
   }
 
   /**
-   * Asks for consent if the spec interrupts a group. Returns a command that replaces only the spec
-   * with which the preview compared it, so that a change that a colleague applies meanwhile is not
+   * Asks for consent if the preview needs it. Returns a command that replaces only the spec with
+   * which the preview compared it, so that a change that a colleague applies meanwhile is not
    * undone.
    */
   private OperatorCommand.Apply confirm(ClusterClient cluster, OperatorCommand.Apply apply)
@@ -242,7 +242,7 @@ public final class ApplyCommand extends BaseCommand {
     }
     return newJsonLine("preview", spec)
         .with("differs", !preview.changes().isEmpty())
-        .with("interrupts", preview.interrupts())
+        .with("interrupts", preview.needsConsent())
         .with("changes", preview.changes())
         .with("effects", preview.effects())
         .withOptional("appliedBy", lastApply.map(LastApply::appliedBy).orElse(null))

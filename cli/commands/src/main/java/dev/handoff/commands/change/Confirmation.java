@@ -12,7 +12,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Asks the operator for confirmation before a command interrupts a group that is serving clients.
+ * Asks the operator for confirmation before a command interrupts a group that is serving clients,
+ * or ends its protection.
  */
 public final class Confirmation {
   private Confirmation() {}
@@ -46,8 +47,8 @@ public final class Confirmation {
   }
 
   /**
-   * Asks the operator for consent if the previewed change interrupts a group, or takes an address
-   * from outside the cluster. Otherwise does nothing.
+   * Asks the operator for consent if the previewed change {@linkplain ApplyPreview#needsConsent
+   * needs it}. Otherwise does nothing.
    *
    * @param target the cluster and its installation, which the question names
    * @param previewText supplies the text of the preview for the operator
@@ -62,18 +63,29 @@ public final class Confirmation {
       @Nullable Supplier<@Nullable String> lineReader,
       PrintWriter out)
       throws InvalidInputException {
-    if (!preview.interrupts()) {
+    if (!preview.needsConsent()) {
       return;
     }
     out.println(previewText.get());
+    String risk = describeRisk(preview, target);
     if (lineReader == null) {
       throw new InvalidInputException(
-          "nothing was changed: clients of %s would notice this, and there is no terminal to ask on; add --yes to do it"
-              .formatted(target));
+          "nothing was changed: %s, and there is no terminal to ask on; add --yes to do it"
+              .formatted(risk));
     }
-    if (!askYesOrNo("Clients of " + target + " will notice this. Go on?", lineReader, out)) {
+    if (!askYesOrNo(
+        Character.toUpperCase(risk.charAt(0)) + risk.substring(1) + ". Go on?", lineReader, out)) {
       throw new InvalidInputException("nothing was changed");
     }
+  }
+
+  private static String describeRisk(ApplyPreview preview, String target) {
+    if (!preview.endsProtection()) {
+      return "clients of " + target + " may notice this";
+    }
+    return "this ends a protection of "
+        + target
+        + (preview.interrupts() ? ", and its clients may notice it" : "");
   }
 
   /** Returns whether the operator answers a question with yes. */

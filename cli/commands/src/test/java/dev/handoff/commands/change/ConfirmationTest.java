@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ConfirmationTest {
   private static final ApplyPreview MOVE =
       new ApplyPreview(
-          null, List.of("constraints changed"), List.of("web MOVES from a to b"), true);
+          null, List.of("constraints changed"), List.of("web MOVES from a to b"), true, false);
 
   private static final String TARGET = "cluster web (prod)";
 
@@ -35,7 +35,7 @@ class ConfirmationTest {
           constraints changed
         Effects
           web MOVES from a to b
-        Clients of cluster web (prod) will notice this. Go on? [y/N]\
+        Clients of cluster web (prod) may notice this. Go on? [y/N]\
         """
             + " ",
         screen.toString());
@@ -53,13 +53,25 @@ class ConfirmationTest {
   @Test
   void asksNothingIfNothingIsInterrupted() throws Exception {
     Confirmation.requireConsent(
-        new ApplyPreview(null, List.of("heartbeat changed"), List.of(), false),
+        new ApplyPreview(null, List.of("heartbeat changed"), List.of(), false, false),
         TARGET,
         () -> "",
         () -> "n",
         out);
 
     assertEquals("", screen.toString());
+  }
+
+  @Test
+  void asksBeforeAProtectionEndsAlthoughNothingIsInterrupted() {
+    var preview = new ApplyPreview(null, List.of("fence: stop -> none"), List.of(), false, true);
+
+    assertThrows(
+        InvalidInputException.class,
+        () -> Confirmation.requireConsent(preview, TARGET, () -> "", () -> "n", out));
+
+    assertEquals(
+        "This ends a protection of cluster web (prod). Go on? [y/N]", screen.toString().strip());
   }
 
   @Test

@@ -1,166 +1,98 @@
 package dev.handoff.controller.change;
 
+import dev.handoff.controller.change.Settings.Value;
 import dev.handoff.events.spec.ClusterSpec;
-import dev.handoff.events.spec.GroupSpec;
-import dev.handoff.events.spec.NodeSpec;
-import dev.handoff.events.spec.PoolSpec;
-import dev.handoff.events.spec.Probe;
-import dev.handoff.events.spec.Resource;
-import dev.handoff.events.spec.Service;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.Optional;
-import java.util.function.BiFunction;
-import java.util.function.Function;
-import org.jspecify.annotations.Nullable;
+import java.util.stream.Stream;
 
 /** Describes the differences between two specs of a cluster. */
 public final class SpecChanges {
 
+  /** The most differences that a summary names, because it is stored in the cluster's record. */
+  private static final int MAX_SUMMARY_LINES = 30;
+
+  private final List<String> summary = new ArrayList<>();
+  private final List<String> details = new ArrayList<>();
+
   private SpecChanges() {}
 
-  /**
-   * Returns one line for each difference between two specs. The lines name the changed keys but not
-   * their values, because values may be secret.
-   */
-  public static List<String> between(ClusterSpec before, ClusterSpec after) {
-    List<String> changes = new ArrayList<>();
-    changes.addAll(
-        describeListChanges(
-            "node ", before.nodes(), after.nodes(), NodeSpec::name, SpecChanges::changedNodeKeys));
-    changes.addAll(
-        describeListChanges(
-            "pool ", before.pools(), after.pools(), PoolSpec::name, (_, _) -> List.of()));
-    changes.addAll(
-        describeListChanges(
-            "group ",
-            before.groups(),
-            after.groups(),
-            GroupSpec::name,
-            SpecChanges::describeGroupChanges));
-    changes.addAll(
-        describeListChanges(
-            "", before.probes(), after.probes(), Probe::title, (_, _) -> List.of()));
-    new ChangedKeys<>(before, after)
-        .addIfChanged("constraints", ClusterSpec::constraints)
-        .addIfChanged("heartbeat", spec -> spec.withLink(null).beat())
-        .addIfChanged("link", spec -> spec.beat().link())
-        .addIfChanged("self-fencing", ClusterSpec::selfFencing)
-        .addIfChanged("fence", ClusterSpec::fence)
-        .addIfChanged("limits", ClusterSpec::limits)
-        .addIfChanged("topic", ClusterSpec::topic)
-        .changed
-        .forEach(key -> changes.add(key + " changed"));
-    if (changes.isEmpty()
-        || !before.options().equals(after.options())
-        || before.symmetric() != after.symmetric()) {
-      changes.add("settings changed");
+  /** Returns the differences between two specs that are not equal. */
+  public static SpecChanges between(ClusterSpec before, ClusterSpec after) {
+    SpecChanges changes = new SpecChanges();
+    changes.compare("", SpecSettings.of(before), SpecSettings.of(after));
+    if (changes.details.isEmpty()) {
+      changes.add("the order or form of settings changed");
     }
     return changes;
   }
 
-  private static List<String> changedNodeKeys(NodeSpec before, NodeSpec after) {
-    return new ChangedKeys<>(before, after)
-        .addIfChanged("instance", NodeSpec::instance)
-        .addIfChanged("interface", NodeSpec::networkInterface)
-        .addIfChanged("attributes", NodeSpec::attributes)
-        .changed;
-  }
-
-  private static List<String> describeGroupChanges(GroupSpec before, GroupSpec after) {
-    List<String> changes =
-        describeListChanges(
-            "",
-            before.resources(),
-            after.resources(),
-            Resource::name,
-            SpecChanges::changedResourceKeys);
-    ChangedKeys<GroupSpec> keys =
-        new ChangedKeys<>(before, after)
-            .addIfChanged(
-                "order of resources",
-                group ->
-                    group.resources().stream()
-                        .map(Resource::name)
-                        .filter(name ->
-                            before.resource(name).isPresent() && after.resource(name).isPresent())
-                        .toList())
-            .addIfChanged("priority", group -> group.meta().priority())
-            .addIfChanged("resource-stickiness", group -> group.meta().resourceStickiness())
-            .addIfChanged("migration-threshold", group -> group.meta().migrationThreshold())
-            .addIfChanged("failure-timeout", group -> group.meta().failureTimeout())
-            .addIfChanged("target-role", GroupSpec::targetRole)
-            .addIfChanged("managed", GroupSpec::managed)
-            .addIfChanged("overlap", GroupSpec::overlap)
-            .addIfChanged("outside-check", group -> Optional.ofNullable(group.outside()))
-            .addIfChanged("options of a resource", GroupSpec::own);
-    changes.addAll(keys.changed);
-    return changes;
-  }
-
-  private static List<String> changedResourceKeys(Resource before, Resource after) {
-    if (!(before instanceof Service old && after instanceof Service next)) {
-      return List.of();
-    }
-    return new ChangedKeys<>(old, next)
-        .addIfChanged("what it runs", Service::kind)
-        .addIfChanged("monitor", Service::monitors)
-        .addIfChanged("start-timeout", Service::startTimeout)
-        .addIfChanged("stop-timeout", Service::stopTimeout)
-        .addIfChanged("runs", Service::runs)
-        .addIfChanged("port", Service::port)
-        .addIfChanged("backup-check", Service::backupCheck)
-        .changed;
+  /** Returns lines for the journal and for alerts. They name the changed keys, but no values. */
+  public List<String> summary() {
+    int omitted = summary.size() - MAX_SUMMARY_LINES;
+    return omitted <= 0
+        ? List.copyOf(summary)
+        : Stream.concat(summary.stream().limit(MAX_SUMMARY_LINES), Stream.of(omitted + " more"))
+            .toList();
   }
 
   /**
-   * Collects the names of the spec keys whose values differ between two versions of an object, such
-   * as a node or a group.
+   * Returns one line for each difference, such as {@code fence: stop -> none}. A value that may be
+   * a secret is hidden.
    */
-  private static final class ChangedKeys<T> {
-    final List<String> changed = new ArrayList<>();
-    private final T before;
-    private final T after;
+  public List<String> details() {
+    return List.copyOf(details);
+  }
 
-    ChangedKeys(T before, T after) {
-      this.before = before;
-      this.after = after;
+  private void compare(String prefix, Settings before, Settings after) {
+    for (String key : keysOfBoth(before.values(), after.values())) {
+      compareValues(
+          prefix + key,
+          before.values().getOrDefault(key, Value.NONE),
+          after.values().getOrDefault(key, Value.NONE));
     }
-
-    ChangedKeys<T> addIfChanged(String key, Function<T, @Nullable Object> valueOf) {
-      if (!Objects.equals(valueOf.apply(before), valueOf.apply(after))) {
-        changed.add(key);
-      }
-      return this;
+    for (String key : keysOfBoth(before.parts(), after.parts())) {
+      compareParts(
+          prefix + key,
+          before.parts().getOrDefault(key, Map.of()),
+          after.parts().getOrDefault(key, Map.of()));
     }
   }
 
-  private static <T> List<String> describeListChanges(
-      String prefix,
-      List<T> before,
-      List<T> after,
-      Function<T, String> nameOf,
-      BiFunction<T, T, List<String>> describeDetails) {
-    Map<String, T> unmatched = new LinkedHashMap<>();
-    before.forEach(item -> unmatched.put(nameOf.apply(item), item));
-    List<String> changes = new ArrayList<>();
-    for (T item : after) {
-      T old = unmatched.remove(nameOf.apply(item));
-      if (old == null) {
-        changes.add(prefix + nameOf.apply(item) + " added");
-      } else if (!old.equals(item)) {
-        List<String> keys = describeDetails.apply(old, item);
-        changes.add(
-            prefix
-                + nameOf.apply(item)
-                + " changed"
-                + (keys.isEmpty() ? "" : " (" + String.join(", ", keys) + ")"));
+  private void compareValues(String key, Value old, Value next) {
+    // A value that is inherited on both sides is reported once, for the group.
+    if (!old.content().equals(next.content()) && !(old.inherited() && next.inherited())) {
+      summary.add(key + " changed");
+      details.add(key + ": " + old.text() + " -> " + next.text());
+    }
+  }
+
+  private void compareParts(String key, Map<String, Settings> before, Map<String, Settings> after) {
+    for (String name : keysOfBoth(before, after)) {
+      Settings old = before.get(name);
+      Settings next = after.get(name);
+      if (old == null || next == null) {
+        add(key + "." + name + (old == null ? " added" : " removed"));
+      } else {
+        compare(key + "." + name + ".", old, next);
       }
     }
-    unmatched.keySet().forEach(removedName -> changes.add(prefix + removedName + " removed"));
-    return changes;
+    compareValues("order of " + key, orderOfShared(before, after), orderOfShared(after, before));
+  }
+
+  /** Returns the order in which {@code parts} has the names that {@code others} has too. */
+  private static Value orderOfShared(Map<String, Settings> parts, Map<String, Settings> others) {
+    List<String> names = parts.keySet().stream().filter(others::containsKey).toList();
+    return new Value(names, names.toString(), false);
+  }
+
+  private static List<String> keysOfBoth(Map<String, ?> before, Map<String, ?> after) {
+    return Stream.concat(before.keySet().stream(), after.keySet().stream()).distinct().toList();
+  }
+
+  private void add(String line) {
+    summary.add(line);
+    details.add(line);
   }
 }

@@ -9,18 +9,22 @@ import dev.handoff.controller.selection.PlacementPreview;
 import dev.handoff.events.ResourceReport;
 import dev.handoff.events.spec.Address;
 import dev.handoff.events.spec.ClusterSpec;
+import dev.handoff.events.spec.Fencing;
 import dev.handoff.events.spec.FirstStep;
 import dev.handoff.events.spec.GroupSpec;
 import dev.handoff.events.spec.Probe;
 import dev.handoff.events.spec.Resource;
+import dev.handoff.events.spec.SelfFencing;
 import dev.handoff.events.spec.Service;
 import dev.handoff.events.spec.ServiceType;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -45,6 +49,10 @@ public final class SpecEffects {
    */
   private final Map<String, String> restartCauseByGroup = new HashMap<>();
 
+  /** The names of the services whose stop or restart has a line, on all nodes that run them. */
+  private final Set<String> interruptedServices = new HashSet<>();
+
+  private final List<String> endedProtections;
   private boolean interruptsService;
 
   /**
@@ -97,6 +105,20 @@ public final class SpecEffects {
       lines.addFirst("maintenance is on, so this happens only when it ends:");
     }
     lines.addAll(0, leftRunning);
+    endedProtections = describeEndedProtections(before.spec(), next.spec());
+    lines.addAll(0, endedProtections);
+  }
+
+  private static List<String> describeEndedProtections(ClusterSpec old, ClusterSpec spec) {
+    List<String> ended = new ArrayList<>();
+    if (old.fence() != Fencing.NONE && spec.fence() == Fencing.NONE) {
+      ended.add("fencing ENDS: a node that is cut off, or cannot stop a service, stays powered on");
+    }
+    if (old.selfFencing().action() != SelfFencing.Action.IGNORE
+        && spec.selfFencing().action() == SelfFencing.Action.IGNORE) {
+      ended.add("self-fencing ENDS: a node that is cut off keeps running its services");
+    }
+    return ended;
   }
 
   /**
@@ -130,6 +152,11 @@ public final class SpecEffects {
     return interruptsService && !before.maintenance();
   }
 
+  /** Returns whether the new spec turns off fencing or self-fencing. */
+  public boolean endsProtection() {
+    return !endedProtections.isEmpty();
+  }
+
   private void addGroupEffects(GroupSpec group) {
     String name = group.name();
     String owner = before.group(name).owner();
@@ -153,8 +180,43 @@ public final class SpecEffects {
         addOwnerChangeEffects(name, owner, nextOwner);
       }
     }
+    if (!staysOnOwner) {
+      group.addresses().forEach(address -> addJoiningAddressEffect(address, name));
+    }
     addResourceEffects(
         old == null ? List.of() : old.services(), group, staysOnOwner ? owner : null);
+    addDeferredRestarts(group, owner != null && !staysOnOwner);
+  }
+
+  /**
+   * Adds a line if a live address joins a group that has yet to start on its next owner. The nodes'
+   * next reports decide which node that is, so the address may move even if the preview expects the
+   * node that has it now.
+   */
+  private void addJoiningAddressEffect(Address address, String group) {
+    findFormerOwner(address)
+        .ifPresent(former ->
+            addInterruptingEffect(
+                "%s may MOVE from %s, because it joins %s"
+                    .formatted(address.displayName(), former, group)));
+  }
+
+  /**
+   * Adds a line for each restart that an earlier edit may have deferred.
+   *
+   * @param groupStops whether the line for the whole group already covers its exclusive services
+   */
+  private void addDeferredRestarts(GroupSpec group, boolean groupStops) {
+    for (DeferredRestarts.Restart restart :
+        new DeferredRestarts(before, next.spec(), placement.liveness()).findIn(group)) {
+      Service service = restart.service();
+      if (!interruptedServices.contains(service.name())
+          && (!groupStops || service.runs() == Service.Runs.EVERYWHERE)) {
+        addInterruptingEffect(
+            "%s may RESTART on %s, if an earlier edit of %s has not taken effect yet"
+                .formatted(service.name(), restart.node(), restart.edited().name()));
+      }
+    }
   }
 
   private void addOwnerChangeEffects(
@@ -338,6 +400,9 @@ public final class SpecEffects {
                   .formatted(name, where, everywhere ? "" : ", and stops on all other nodes"));
       case STARTS -> lines.add(name + " starts" + where);
       case RESTARTS -> addInterruptingEffect(name + " RESTARTS" + where);
+    }
+    if (effect == Effect.RESTARTS || effect == Effect.STOPS) {
+      interruptedServices.add(name);
     }
     if ((effect == Effect.RESTARTS || effect == Effect.KEEPS_RUNNING)
         && everywhere != transition.ranEverywhere()) {

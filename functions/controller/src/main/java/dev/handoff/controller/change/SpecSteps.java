@@ -63,7 +63,7 @@ public final class SpecSteps {
     }
     LatestApply apply = record.alerting().latestApply();
     String caller = apply == null ? null : apply.by();
-    List<String> changes = new ArrayList<>(SpecChanges.between(record.spec(), spec));
+    List<String> changes = new ArrayList<>(SpecChanges.between(record.spec(), spec).summary());
     changes.add(ClusterEvent.SpecApplied.SECOND_STEP);
     return Optional.of(
         applyInOneStep(spec, caller)

@@ -1,5 +1,6 @@
 package dev.handoff.controller.operation;
 
+import dev.handoff.controller.change.SpecChanges;
 import dev.handoff.controller.change.SpecEffects;
 import dev.handoff.controller.liveness.Evidence;
 import dev.handoff.controller.port.Addresses.Located;
@@ -24,11 +25,17 @@ import org.jspecify.annotations.Nullable;
  * @param changes the differences from the current spec, one line each
  * @param effects the stops, starts and moves that the spec would cause, one line each
  * @param interrupts whether a running group or service would be stopped or moved, or an address
- *     would be taken from outside the cluster
+ *     would be taken from outside the cluster. It is also true if the preview cannot rule that out
+ * @param endsProtection whether fencing or self-fencing would be turned off
  */
 public record ApplyPreview(
-    @Nullable String refusal, List<String> changes, List<String> effects, boolean interrupts) {
-  public static final ApplyPreview NO_CHANGES = new ApplyPreview(null, List.of(), List.of(), false);
+    @Nullable String refusal,
+    List<String> changes,
+    List<String> effects,
+    boolean interrupts,
+    boolean endsProtection) {
+  public static final ApplyPreview NO_CHANGES =
+      new ApplyPreview(null, List.of(), List.of(), false, false);
 
   public ApplyPreview {
     changes = List.copyOf(changes);
@@ -51,9 +58,10 @@ public record ApplyPreview(
         SpecEffects effects = new SpecEffects(evidence, next);
         yield new ApplyPreview(
             null,
-            Operations.describeChanges(evidence.record(), next.spec()),
+            Operations.describeChanges(evidence.record(), next.spec(), SpecChanges::details),
             effects.lines(),
-            effects.interruptsService());
+            effects.interruptsService(),
+            effects.endsProtection());
       }
     };
   }
@@ -68,7 +76,7 @@ public record ApplyPreview(
       return NO_CHANGES;
     }
     List<String> risks = new LastServerGuard(evidence, granted.next()).describeOutageRisks(command);
-    return new ApplyPreview(null, List.of(), risks, !risks.isEmpty());
+    return new ApplyPreview(null, List.of(), risks, !risks.isEmpty(), false);
   }
 
   /**
@@ -89,6 +97,7 @@ public record ApplyPreview(
                     .filter(GroupSpec::isManaged)
                     .map(group -> describeFirstStart(group, addressLocations))
                     .toList(),
+                false,
                 false));
   }
 
@@ -132,11 +141,16 @@ public record ApplyPreview(
         lines.add("it is not known whether %s is in use: %s".formatted(name, detail));
       }
     }
-    return new ApplyPreview(refusal, changes, lines, interrupts || takes);
+    return new ApplyPreview(refusal, changes, lines, interrupts || takes, endsProtection);
   }
 
   private static ApplyPreview ofRefusal(String reason) {
-    return new ApplyPreview(reason, List.of(), List.of(), false);
+    return new ApplyPreview(reason, List.of(), List.of(), false, false);
+  }
+
+  /** Returns whether the operator must agree before the change is made. */
+  public boolean needsConsent() {
+    return interrupts || endsProtection;
   }
 
   /** Returns the preview as text for an operator. */

@@ -297,7 +297,7 @@ public final class Operations {
       return new Refused(refusalReason.get());
     }
     ClusterRecord next = writeSpec.apply(new SpecSteps(record.withDeletion(null), request.now()));
-    List<String> changes = describeChanges(record, next.spec());
+    List<String> changes = describeChanges(record, next.spec(), SpecChanges::summary);
     if (next.wanted() != null) {
       changes.add(ClusterEvent.SpecApplied.FIRST_STEP);
     }
@@ -309,20 +309,23 @@ public final class Operations {
             .collect(Collectors.joining());
     return new Granted(
         next.withEvent(request.now(), applied),
-        "applied: " + String.join(", ", describeChanges(record, spec)) + secondStepNote);
+        "applied: "
+            + String.join(", ", describeChanges(record, spec, SpecChanges::summary))
+            + secondStepNote);
   }
 
   /**
    * Returns one line for each change that applying the spec makes, including the cancellation of a
    * pending deletion or of a pending second step.
    */
-  static List<String> describeChanges(ClusterRecord record, ClusterSpec spec) {
+  static List<String> describeChanges(
+      ClusterRecord record, ClusterSpec spec, Function<SpecChanges, List<String>> toLines) {
     List<String> changes = new ArrayList<>();
     if (record.deletion() != null) {
       changes.add("destroy cancelled");
     }
     if (!spec.equals(record.spec())) {
-      changes.addAll(SpecChanges.between(record.spec(), spec));
+      changes.addAll(toLines.apply(SpecChanges.between(record.spec(), spec)));
     } else if (record.wanted() != null) {
       changes.add("step 2 of the former spec cancelled");
     }

@@ -127,7 +127,9 @@ final class SharedServiceTest extends ScriptedCluster {
 
     assertEquals(List.of(remaining), List.copyOf(record().groups().keySet()));
     assertEquals(List.of(), changes);
-    assertFalse(preview.interrupts(), preview.effects()::toString);
+    // The only question is about the address of a renamed group, which may get another node.
+    assertEquals(remaining.equals("renamed"), preview.interrupts(), preview.effects()::toString);
+    assertFalse(preview.describe().contains("\n  httpd "), preview::describe);
   }
 
   @Test
