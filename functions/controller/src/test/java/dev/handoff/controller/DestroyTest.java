@@ -20,6 +20,7 @@ import dev.handoff.controller.port.Addresses.Place;
 import dev.handoff.controller.port.ClusterStore.Reading;
 import dev.handoff.controller.port.NodeChannel.NodeReading;
 import dev.handoff.controller.port.Notifier;
+import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.controller.record.Phase;
 import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.DeletionPolicy;
@@ -204,6 +205,32 @@ class DestroyTest {
     assertEquals(1, cluster.events(ClusterEvent.AddressMoveRefused.class).size());
     assertEquals(3, cluster.addresses.releases().size());
     assertGone(cluster);
+  }
+
+  @Test
+  void triesARefusedAlertAgainBeforeTheRecordIsRemoved() {
+    TestCluster cluster = TestCluster.serving(Specs.twoNodes().spec());
+    cluster.operate(new OperatorCommand.Destroy(new DeletionPolicy.Release()));
+    // A pending call makes one evaluation send the alerts, wait, and then finish the deletion.
+    ClusterRecord record = cluster.record();
+    var found = (Reading.Found) cluster.store.read("cluster-1");
+    cluster.store.commit(
+        "cluster-1",
+        found.version(),
+        record.withGroup(
+            "web", cluster.group().withCallsMayLandUntil(cluster.time.now().plusSeconds(8))));
+    cluster.notifier.failNext(MemoryNotifier.Fault.REFUSE);
+    int before = cluster.notifier.delivered().size();
+
+    cluster.schedule();
+
+    assertGone(cluster);
+    assertEquals(
+        List.of("group-stopped", "cluster-destroyed"),
+        cluster.notifier.delivered().stream()
+            .skip(before)
+            .map(message -> message.alert().attributes().get("alert"))
+            .toList());
   }
 
   @Test

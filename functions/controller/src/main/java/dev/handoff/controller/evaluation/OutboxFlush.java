@@ -159,6 +159,7 @@ public final class OutboxFlush {
     if (!relay.appendOutboxToJournal(record) || isClaimedByOtherEvaluation(record)) {
       return found;
     }
+    relay.retryRefusedAlertsIfDestroyed(record);
     long startNanos = ports.time().nanos();
     int sendable = relay.countSendableAlerts(record);
     Reading.Found claimed = sendable > 0 ? claimOutbox(found) : found;

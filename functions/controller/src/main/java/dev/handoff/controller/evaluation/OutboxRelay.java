@@ -154,6 +154,16 @@ final class OutboxRelay {
   }
 
   /**
+   * Gives each refused alert another attempt if the cluster is destroyed. Such an alert is dropped
+   * with the record, which an earlier refusal does not justify, because the topic may work again.
+   */
+  void retryRefusedAlertsIfDestroyed(ClusterRecord record) {
+    if (record.isDestroyed()) {
+      refusedIds.removeIf(id -> !deliveredIds.contains(id) && attemptedIds.remove(id));
+    }
+  }
+
+  /**
    * Returns how many alerts of the outbox this evaluation may send now. Alerts that it has already
    * tried do not count.
    */

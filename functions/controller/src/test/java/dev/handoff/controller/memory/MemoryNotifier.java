@@ -20,6 +20,8 @@ public final class MemoryNotifier implements Notifier {
   public enum Fault {
     /** Not delivered; the caller may try again. */
     FAIL,
+    /** Not delivered, because the topic rejects it. */
+    REFUSE,
     /** Delivered, but the reply is lost. */
     LOSE_REPLY
   }
@@ -29,7 +31,7 @@ public final class MemoryNotifier implements Notifier {
 
   @Override
   public synchronized Delivery send(String topic, Alert alert) {
-    if (gone.contains(topic)) {
+    if (gone.contains(topic) || (faults.peek() == Fault.REFUSE && faults.poll() != null)) {
       return new Delivery.Refused("topic " + topic + " not found or not permitted");
     }
     Fault fault = faults.poll();

@@ -133,6 +133,7 @@ final class FailoverAndAlertInTime implements Invariant {
   private final Map<Fact.ServiceChanged, Long> lastRestartNanos = new HashMap<>();
 
   private long lastEvaluationNanos;
+  private long lastEvaluationEndNanos;
 
   /**
    * When a request last went unanswered under a spec other than the initial one. The limits are
@@ -165,6 +166,7 @@ final class FailoverAndAlertInTime implements Invariant {
           List.of(criticalAlerts, probeAlerts, unprovenCheckAlerts)
               .forEach(open -> open.receive(received.alert()));
       case Fact.FunctionBegan _ -> lastEvaluationNanos = nowNanos;
+      case Fact.FunctionEnded _ -> lastEvaluationEndNanos = nowNanos;
       case Fact.ServiceChanged start
           when start.running() && truth.node(start.node()).hasRealFailureCause(start.service()) ->
           lastRestartNanos.put(start, nowNanos);
@@ -224,7 +226,7 @@ final class FailoverAndAlertInTime implements Invariant {
             Math.max(request.outageBeganNanos(), lastOutageUnderOtherSpecNanos),
             outage.lastUnableToActNanos);
     if (intent.spec().topic() != null) {
-      checkAlertLimit(request, outage, limits.alert(), detectableSinceNanos, violations);
+      checkAlertLimit(request, outage, limits.alert(), detectableSinceNanos, truth, violations);
     }
     checkFailoverLimit(request, outage, limits.failover(), detectableSinceNanos, truth, violations);
   }
@@ -235,13 +237,16 @@ final class FailoverAndAlertInTime implements Invariant {
       Outage outage,
       Duration limit,
       long detectableSinceNanos,
+      GroundTruth truth,
       Violations violations) {
     long unreportedSinceNanos =
         Math.max(
             Math.max(detectableSinceNanos, outage.lastAlertOpenNanos),
             disruptions.alertsDelayedUntilNanos());
     Duration unreportedFor = Duration.ofNanos(violations.nowNanos() - unreportedSinceNanos);
-    if (unreportedFor.compareTo(limit) > 0) {
+    long dueNanos = unreportedSinceNanos + limit.toNanos();
+    if (unreportedFor.compareTo(limit) > 0
+        && !hasNoNodeInvokedControllerSince(dueNanos, truth, violations.nowNanos())) {
       violations.report(
           "%s is not served, and for %s no critical alert has said so"
               .formatted(request.address(), unreportedFor));
@@ -432,6 +437,20 @@ final class FailoverAndAlertInTime implements Invariant {
         || intent.isBeingDestroyed()
         || intent.spec().nodes().stream()
             .allMatch(node -> intent.possiblyExcludes(group.name(), node.name()));
+  }
+
+  /**
+   * Returns whether the controller has had no chance to send an alert since it became due. That
+   * happens on Oracle Cloud, which has no schedule, while all nodes are out of contact. The limit
+   * does not start again, so the next evaluation must send the alert.
+   */
+  private boolean hasNoNodeInvokedControllerSince(long dueNanos, GroundTruth truth, long nowNanos) {
+    ClusterSpec spec = truth.initialSpec();
+    long lastBeatDueNanos = nowNanos - spec.beat().timeout().toNanos();
+    return Objects.requireNonNull(spec.topic()).startsWith("ocid1.")
+        && lastEvaluationEndNanos < dueNanos
+        && truth.machines().stream()
+            .allMatch(node -> truth.node(node).wasOutOfContactSince(lastBeatDueNanos));
   }
 
   /**

@@ -40,6 +40,26 @@ class FailoverAndAlertInTimeTest {
     assertTrue(cluster.broken().getFirst().contains("no critical alert"));
   }
 
+  @Test
+  void onOracleCloudAnAlertThatFallsDueWithoutAnyNodeMustComeWithTheNextEvaluation() {
+    cluster =
+        new CheckedCluster(
+            new FailoverAndAlertInTime(),
+            yaml ->
+                yaml.replace("eni-0", "ocid1.vnic.oc1..")
+                    .replace("i-0", "ocid1.instance.oc1..")
+                    .replaceAll(
+                        "elastic-ip, allocation: [\\w-]+", "public-ip, id: ocid1.publicip.oc1..p")
+                    .replaceAll("arn:[^\"]+", "ocid1.onstopic.oc1..shop"));
+    waits(170);
+    assertEquals(List.of(), cluster.broken());
+
+    cluster.see(new Fact.FunctionEnded("shop", 1, "", false));
+    waits(1);
+
+    assertTrue(cluster.broken().getFirst().contains("no critical alert"));
+  }
+
   @ParameterizedTest
   @CsvSource({"node-a, true", "node-b, false"})
   void aSlowerPlanExtendsTheLimitOnlyIfTheOwnerFollowsIt(String node, boolean isInTime) {
