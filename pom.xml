@@ -6,7 +6,7 @@
 
   <groupId>dev.handoff</groupId>
   <artifactId>handoff</artifactId>
-  <version>0.1.0-SNAPSHOT</version>
+  <version>0.2.0-SNAPSHOT</version>
   <packaging>pom</packaging>
   <name>Handoff</name>
   <description>A serverless failover controller that keeps a floating IP on a healthy node.</description>

@@ -6,7 +6,7 @@
   <parent>
     <groupId>dev.handoff</groupId>
     <artifactId>handoff</artifactId>
-    <version>0.1.0-SNAPSHOT</version>
+    <version>0.2.0-SNAPSHOT</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
   <artifactId>lab</artifactId>

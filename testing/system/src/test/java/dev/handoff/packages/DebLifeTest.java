@@ -35,7 +35,7 @@ class DebLifeTest {
   private static final String CONFIG = LiveBeacon.CONFIG;
   private static final String STATE = LiveBeacon.STATE;
   private static final String UNCONFIGURED = CONFIG + ":1:1: ";
-  private static final String NEWER = "0.1.0~snapshot+newer";
+  private static final String NEWER = "0.2.0~snapshot+newer";
 
   private DebianTree tree;
   private LiveBeacon beacon;
