@@ -10,6 +10,9 @@ nodes:
   node-a: {instance: i-0aaaaaaaaaaaaaaaa, interface: eni-0aaaaaaaaaaaaaaaa}
   node-b: {instance: i-0bbbbbbbbbbbbbbbb, interface: eni-0bbbbbbbbbbbbbbbb}
 
+# A second web server does no harm, so a failover does not wait for an owner that is cut off.
+self-fencing: {do: ignore}
+
 groups:
   web:
     migration-threshold: 2

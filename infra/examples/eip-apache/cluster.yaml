@@ -11,6 +11,9 @@ nodes:
   srv-lb01: {instance: i-0aaaaaaaaaaaaaaaa, interface: eni-0aaaaaaaaaaaaaaaa, attributes: {zone: 1a}}
   srv-lb02: {instance: i-0bbbbbbbbbbbbbbbb, interface: eni-0bbbbbbbbbbbbbbbb, attributes: {zone: 1c}}
 
+# A second web server does no harm, so a failover does not wait for an owner that is cut off.
+self-fencing: {do: ignore}
+
 groups:
   GP_LB:
     resources:

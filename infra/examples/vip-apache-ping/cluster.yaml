@@ -17,6 +17,9 @@ nodes:
   node1: {instance: i-0aaaaaaaaaaaaaaaa, interface: eni-0aaaaaaaaaaaaaaaa}
   node2: {instance: i-0bbbbbbbbbbbbbbbb, interface: eni-0bbbbbbbbbbbbbbbb}
 
+# A second web server does no harm, so a failover does not wait for an owner that is cut off.
+self-fencing: {do: ignore}
+
 groups:
   # [group web vip httpd]
   web:

@@ -6,6 +6,9 @@ nodes:
   node-a: {instance: i-0aaa, interface: eni-0aaa} # 10.0.1.10
   node-b: {instance: i-0bbb, interface: eni-0bbb} # 10.0.2.10
 
+# A gateway gets no traffic without its address, so a second copy does no harm.
+self-fencing: {do: ignore}
+
 groups:
   gateway:
     resources:

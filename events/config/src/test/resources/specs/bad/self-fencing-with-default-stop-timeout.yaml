@@ -8,3 +8,4 @@ groups:
     resources:
       s: {type: process, command: [serve]}
 self-fencing: {after: 4s, do: reboot}
+heartbeat: {timeout: 8s}

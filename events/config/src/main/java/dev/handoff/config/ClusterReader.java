@@ -1,18 +1,15 @@
 package dev.handoff.config;
 
-import dev.handoff.events.spec.BeatSpec;
 import dev.handoff.events.spec.ClusterOption;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.Constraint;
 import dev.handoff.events.spec.Fencing;
 import dev.handoff.events.spec.GroupSpec;
 import dev.handoff.events.spec.Limits;
-import dev.handoff.events.spec.LinkSpec;
 import dev.handoff.events.spec.Meta;
 import dev.handoff.events.spec.NodeSpec;
 import dev.handoff.events.spec.PoolSpec;
 import dev.handoff.events.spec.Probe;
-import dev.handoff.events.spec.SelfFencing;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -37,9 +34,7 @@ final class ClusterReader {
   ClusterSpec read(Node root) {
     Fields topLevel = Fields.of(root, "the spec", problems);
     String cluster = topLevel.readText("cluster");
-    BeatSpec timing = readHeartbeatTiming(topLevel);
-    BeatSpec beat = new BeatSpec(timing.interval(), timing.timeout(), readPeerLink(topLevel));
-    SelfFencing selfFencing = readSelfFencing(topLevel);
+    TimingReader timing = new TimingReader(topLevel, problems);
     Fencing fence = topLevel.readEnum("fence", Fencing.NONE);
     Limits limits = readLimits(topLevel);
     boolean symmetric = topLevel.readBoolean("symmetric-cluster", true);
@@ -61,8 +56,8 @@ final class ClusterReader {
     ClusterSpec spec =
         new ClusterSpec(
             cluster,
-            beat,
-            selfFencing,
+            timing.beat(groups),
+            timing.selfFencing(),
             fence,
             limits,
             symmetric,
@@ -73,51 +68,12 @@ final class ClusterReader {
             options,
             topic,
             pools);
-    new SpecChecks(problems, names, Origin.of(root, "the spec"))
-        .check(spec, defaults.meta(), constraints);
+    Origin origin = Origin.of(root, "the spec");
+    new SpecChecks(problems, names, origin).check(spec, defaults.meta(), constraints);
+    if (problems.hasNoErrors()) {
+      new OpenChoices(spec, timing, origin, names, problems).report();
+    }
     return spec;
-  }
-
-  private BeatSpec readHeartbeatTiming(Fields topLevel) {
-    Node node = topLevel.optionalValue("heartbeat");
-    if (node == null) {
-      return BeatSpec.DEFAULT;
-    }
-    Fields fields = Fields.of(node, "heartbeat", problems);
-    Duration interval = fields.readDuration("interval", BeatSpec.DEFAULT.interval());
-    Duration timeout = fields.readDuration("timeout", BeatSpec.DEFAULT.timeout());
-    fields.reportUnknownKeys();
-    return BeatSpec.withoutLink(interval, timeout);
-  }
-
-  private @Nullable LinkSpec readPeerLink(Fields topLevel) {
-    Node node = topLevel.optionalValue("link");
-    if (node == null) {
-      return null;
-    }
-    Fields fields = Fields.of(node, "link", problems);
-    LinkSpec link =
-        new LinkSpec(
-            fields.readInteger("port", LinkSpec.DEFAULT.port()),
-            fields.readDuration("interval", LinkSpec.DEFAULT.interval()),
-            fields.readDuration("timeout", LinkSpec.DEFAULT.timeout()));
-    fields.reportUnknownKeys();
-    return link;
-  }
-
-  private SelfFencing readSelfFencing(Fields topLevel) {
-    Node node = topLevel.optionalValue("self-fencing");
-    if (node == null) {
-      return SelfFencing.IGNORE;
-    }
-    Fields fields = Fields.of(node, "self-fencing", problems);
-    Duration after = fields.readDuration("after", SelfFencing.IGNORE.after());
-    SelfFencing.Action action = fields.readEnum("do", SelfFencing.Action.IGNORE);
-    if (action != SelfFencing.Action.IGNORE && fields.requiredValue("after") == null) {
-      after = Duration.ZERO;
-    }
-    fields.reportUnknownKeys();
-    return new SelfFencing(after, action);
   }
 
   private Limits readLimits(Fields topLevel) {

@@ -36,16 +36,6 @@ public final class Fields {
 
   private static final String MERGE_KEY = "<<";
 
-  /**
-   * Maps the keys that pre-release builds used to their current names, for hints in error messages.
-   */
-  private static final Map<String, String> RENAMED_KEYS =
-      Map.of(
-          "isolation", "self-fencing",
-          "standby-check", "backup-check",
-          "beat", "heartbeat",
-          "otherwise", "fallback");
-
   private final Node source;
   private final String label;
   private final Place place;
@@ -223,6 +213,10 @@ public final class Fields {
     return readDuration(key, defaultValue, Duration.ZERO, ChronoUnit.FOREVER.getDuration());
   }
 
+  @Nullable Duration readOptionalDuration(String key) {
+    return optionalValue(key) == null ? null : readDuration(key, Duration.ZERO);
+  }
+
   @Nullable Integer readOptionalInteger(String key) {
     return readOptionalInteger(key, Integer.MIN_VALUE, Integer.MAX_VALUE);
   }
@@ -269,10 +263,13 @@ public final class Fields {
    * missing.
    */
   public <E extends Enum<E>> E readEnum(String key, E defaultValue) {
+    E value = readOptionalEnum(key, defaultValue.getDeclaringClass());
+    return value == null ? defaultValue : value;
+  }
+
+  <E extends Enum<E>> @Nullable E readOptionalEnum(String key, Class<E> type) {
     Node node = optionalValue(key);
-    return node == null
-        ? defaultValue
-        : scalars.readEnum(node, describeKey(key), defaultValue.getDeclaringClass());
+    return node == null ? null : scalars.readEnum(node, describeKey(key), type);
   }
 
   /**
@@ -378,18 +375,12 @@ public final class Fields {
   public void reportUnknownKeys() {
     for (Entry entry : entries.values()) {
       if (!knownKeys.contains(entry.key()) && !problems.hasReachedLimit()) {
-        Optional<String> renamed =
-            Optional.ofNullable(RENAMED_KEYS.get(entry.key())).filter(knownKeys::contains);
         problems.add(
             entry.place(),
             "unknown key " + Problems.quote(entry.key()) + " in " + label,
-            renamed
-                .map(key -> "it is now called " + Problems.quote(key))
-                .orElseGet(() -> Suggestion.describeAlternatives(entry.key(), knownKeys)));
+            Suggestion.describeAlternatives(entry.key(), knownKeys));
         Optional<String> intendedKey =
-            renamed
-                .or(() -> Suggestion.findNearest(entry.key(), knownKeys))
-                .filter(key -> !has(key));
+            Suggestion.findNearest(entry.key(), knownKeys).filter(key -> !has(key));
         if (intendedKey.isPresent() && source instanceof MappingNode mapping) {
           problems.markLastProblemAsTypo(new Typo(mapping, entry.place(), intendedKey.get()));
         }

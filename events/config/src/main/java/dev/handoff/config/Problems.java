@@ -22,6 +22,7 @@ public final class Problems {
   private String source = "";
   private final List<SpecProblem> problems = new ArrayList<>();
   private final List<SpecProblem> warnings = new ArrayList<>();
+  private final List<OpenChoice> openChoices = new ArrayList<>();
   private final Map<SpecProblem, Typo> typos = new HashMap<>();
 
   /**
@@ -98,6 +99,19 @@ public final class Problems {
     if (warnings.size() < MAX_PROBLEMS) {
       warnings.add(new SpecProblem(file, place.line(), place.column(), "warning: " + message, ""));
     }
+  }
+
+  /** Records a choice that only the operator can make, with the offers to choose from. */
+  void askForChoice(
+      Place place, String message, List<OpenChoice.Offer> offers, List<String> notes) {
+    if (openChoices.size() < MAX_PROBLEMS) {
+      var question = new SpecProblem(file, place.line(), place.column(), message, "");
+      openChoices.add(new OpenChoice(question, offers, notes));
+    }
+  }
+
+  List<OpenChoice> openChoices() {
+    return openChoices;
   }
 
   /** Returns whether no error has been recorded so far. Warnings are ignored. */

@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.yaml.snakeyaml.nodes.MappingNode;
+import org.yaml.snakeyaml.nodes.ScalarNode;
 
 /**
  * Reads one resource of a group. It reads addresses itself, and delegates services to {@link
@@ -91,7 +92,7 @@ final class ResourceReader {
           new Address.PrivateIp(
               name,
               Networks.canonicalizeIpv6(fields.readText("address")),
-              fields.readOptionalInteger("prefix"),
+              readPrefixOrNone(fields),
               fields.readBoolean("source", false));
       case "public-ip" ->
           new Address.PublicIp(
@@ -102,6 +103,14 @@ final class ResourceReader {
               fields.readBoolean("source", false));
       default -> throw new IllegalStateException("no address is of type " + type);
     };
+  }
+
+  /** Returns the prefix length, or null if the key is omitted or leaves the address to a tool. */
+  private static @Nullable Integer readPrefixOrNone(Fields fields) {
+    return fields.optionalValue("prefix") instanceof ScalarNode word
+            && word.getValue().equals("none")
+        ? null
+        : fields.readOptionalInteger("prefix");
   }
 
   private static Address readElasticIp(String name, Fields fields) {

@@ -12,11 +12,19 @@ public sealed interface SpecResult {
    *
    * @param text the YAML as it was read, or null if the spec is embedded in another document
    * @param warnings one line for each setting that is valid but probably unintended
+   * @param openChoices the choices that the file must make before it is applied
    */
-  record Valid(ClusterSpec spec, @Nullable String text, List<String> warnings)
+  record Valid(
+      ClusterSpec spec, @Nullable String text, List<String> warnings, List<OpenChoice> openChoices)
       implements SpecResult {
     public Valid {
       warnings = List.copyOf(warnings);
+      openChoices = List.copyOf(openChoices);
+    }
+
+    /** Returns the message with which a command refuses the file for its open choices. */
+    public String describeOpenChoices() {
+      return String.join("\n", openChoices.stream().map(OpenChoice::toString).toList());
     }
   }
 

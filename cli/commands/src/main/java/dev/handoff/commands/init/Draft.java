@@ -1,5 +1,6 @@
 package dev.handoff.commands.init;
 
+import dev.handoff.config.OpenChoice;
 import dev.handoff.config.SpecProblem;
 import dev.handoff.config.SpecReader;
 import dev.handoff.config.SpecResult;
@@ -16,8 +17,14 @@ import java.util.stream.Stream;
  * @param notes the warnings and advice that the user should read before applying the spec
  * @param complete false if the spec was imported and part of the original configuration could not
  *     be converted
+ * @param openChoices the choices that the text does not make
  */
-record Draft(String text, ClusterSpec spec, List<String> notes, boolean complete) {
+record Draft(
+    String text,
+    ClusterSpec spec,
+    List<String> notes,
+    boolean complete,
+    List<OpenChoice> openChoices) {
 
   /**
    * Parses and validates the text of a spec. An error message quotes the invalid line, because the
@@ -31,7 +38,8 @@ record Draft(String text, ClusterSpec spec, List<String> notes, boolean complete
               text,
               valid.spec(),
               Stream.concat(notes.stream(), valid.warnings().stream()).toList(),
-              complete);
+              complete,
+              valid.openChoices());
       case SpecResult.Invalid invalid -> {
         SpecProblem problem = invalid.problems().getFirst();
         String line = text.lines().skip(problem.line() - 1L).findFirst().orElse("");

@@ -19,6 +19,7 @@ import java.util.Optional;
 record NewSpec(CloudName cloud, InitOptions options, Prompter prompter, IdLookup lookup) {
 
   static final String ADDRESS_RESOURCE_NAME = "address";
+  private static final String GROUPS_KEY = "\ngroups:\n";
   private static final String NONE = "none";
   private static final String UNUSED_ROUTE_TABLE_ERROR =
       "--route-table applies only to --route, and to --address route or nat-gateway";
@@ -123,7 +124,14 @@ outside-check: {tcp: PORT}
           .forEach(notes::add);
     }
     notes.addAll(services.notes());
-    return Draft.parse(text, notes, true);
+    Draft unprotected = Draft.parse(text, notes, true);
+    Protection protection = Protection.choose(unprotected, units).orElse(null);
+    if (protection == null) {
+      return unprotected;
+    }
+    notes.add(protection.toNote());
+    return Draft.parse(
+        text.replace(GROUPS_KEY, "\n" + protection.toYaml() + GROUPS_KEY), notes, true);
   }
 
   private static String describeBindProblem(String unit) {

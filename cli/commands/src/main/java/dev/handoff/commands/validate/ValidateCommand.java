@@ -70,6 +70,9 @@ public final class ValidateCommand extends BaseCommand {
       case SpecResult.Invalid invalid -> printErrors(invalid.toString());
       case SpecResult.Valid valid -> {
         valid.warnings().forEach(out()::println);
+        if (!valid.openChoices().isEmpty()) {
+          yield printErrors(valid.describeOpenChoices());
+        }
         out().println(file + ": " + summarizeSpec(valid.spec()));
         List<String> placeholders = Placeholders.findIn(file, valid.spec());
         placeholders.forEach(err()::println);

@@ -66,6 +66,8 @@ public final class OperatorVerbs {
     @Override
     public OperatorCommand.Apply command(Path directory) throws InvalidInputException {
       return switch (SpecReader.read(directory.resolve(file))) {
+        case SpecResult.Valid valid when !valid.openChoices().isEmpty() ->
+            throw new InvalidInputException(valid.describeOpenChoices());
         case SpecResult.Valid valid -> {
           warnings = valid.warnings();
           placeholders = Placeholders.findIn(directory.resolve(file), valid.spec());

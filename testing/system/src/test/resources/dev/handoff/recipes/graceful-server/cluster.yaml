@@ -6,6 +6,9 @@ nodes:
   node-a: {instance: i-0aaa, interface: eni-0aaa}
   node-b: {instance: i-0bbb, interface: eni-0bbb}
 
+# A second web server does no harm, so a failover does not wait for an owner that is cut off.
+self-fencing: {do: ignore}
+
 groups:
   uploads:
     resources:
