@@ -189,7 +189,7 @@ final class CasesTest {
           group g vip/clone c web/colocation x inf: g c/location l vip 5: n1 | group: g, node: n1
           location l vip rule $role=Started -inf: #uname eq n1/location m vip 5: n2 | constraints: - {type: location, group: vip, node: n2
           location l vip rule 5: date lt "2030-01-01T02:00:00 +02:00" | 2030-01-01T00:00:00Z
-          node n3 attributes load=1.5/location l vip rule 5: load integer:gt 1 | load >= 2
+          node n3 attributes load=1.5/property no-quorum-policy=ignore/location l vip rule 5: load integer:gt 1 | load >= 2
           """)
   void keepsWhatDecidesPlacementInPacemaker(String statements, String part) {
     Imported imported = Samples.imported(TWO + statements.replace('/', '\n'));

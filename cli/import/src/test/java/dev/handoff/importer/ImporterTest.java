@@ -276,7 +276,7 @@ final class ImporterTest {
 
     assertEquals(
         List.of(
-            "spec:39:7: private-ip 'b' is the same address as 'a'; use each address once per cluster"),
+            "spec:42:7: private-ip 'b' is the same address as 'a'; use each address once per cluster"),
         imported.problems());
   }
 

@@ -174,6 +174,26 @@ final class KeepalivedTest {
     assertEquals(2, Samples.spec(imported).nodes().size(), imported::spec);
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"unicast_ttl 2", "check_unicast_src", "lower_prio_no_advert true"})
+  void aSettingOfVrrpItselfIsNotNeeded(String line) throws IOException {
+    var imported = (Imported) read(CONF.replace("notify", line + "\nnotify"), "");
+
+    String keyword = line.split(" ", 2)[0];
+    assertFalse(imported.spec().contains(keyword), imported::spec);
+    assertTrue(imported.remarks().toString().contains("not needed: " + keyword));
+  }
+
+  @Test
+  void anAddressThatOnlyTheCloudAssignsHasNoPrefix() throws IOException {
+    String script = "aws ec2 assign-private-ip-addresses --private-ip-addresses 10.0.0.6";
+
+    var imported = (Imported) read(CONF, script);
+
+    Samples.assertSpecContains(imported, "address: 10.0.0.6 prefix: none");
+    assertEquals(List.of(), Samples.openChoices(imported));
+  }
+
   @Test
   void importsAnIpv6AddressOnceHoweverItIsSpelt() throws IOException {
     String conf = CONF.replace("10.0.0.5", "\n10.0.0.5/24\n2001:DB8:0::5/64\n");

@@ -33,7 +33,9 @@ final class OptionsTest {
   private static ClusterSpec spec(String crm) {
     Imported imported = imported(crm);
     assertTrue(
-        imported.remarks().stream().noneMatch(r -> r.contains("carried over")),
+        imported.remarks().stream()
+            .filter(r -> !r.contains("a failed stop no longer blocks"))
+            .noneMatch(r -> r.contains("carried over")),
         () -> String.join("\n", imported.remarks()));
     return spec(imported);
   }

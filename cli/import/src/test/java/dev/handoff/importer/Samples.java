@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.fail;
 
+import dev.handoff.config.OpenChoice;
 import dev.handoff.config.SpecReader;
 import dev.handoff.config.SpecResult;
 import dev.handoff.events.spec.ClusterSpec;
@@ -86,9 +87,15 @@ public final class Samples {
     }
   }
 
+  /** Returns the import, and asserts that it leaves no choice open without a mark. */
   public static Imported imported(String text) {
     return switch (read(text)) {
-      case Imported imported -> imported;
+      case Imported imported -> {
+        if (imported.complete() && imported.problems().isEmpty()) {
+          assertEquals(List.of(), openChoices(imported));
+        }
+        yield imported;
+      }
       case Refused refused -> fail(refused.reason());
     };
   }
@@ -103,6 +110,12 @@ public final class Samples {
   static ClusterSpec spec(Imported imported) {
     assertEquals(List.of(), imported.problems());
     return ((SpecResult.Valid) SpecReader.read("spec", imported.spec())).spec();
+  }
+
+  /** Returns the choices for which {@code validate} and {@code apply} refuse the spec. */
+  static List<OpenChoice> openChoices(Imported imported) {
+    assertEquals(List.of(), imported.problems());
+    return ((SpecResult.Valid) SpecReader.read("spec", imported.spec())).openChoices();
   }
 
   /** Asserts that the spec is valid and contains this part, with line breaks as single spaces. */

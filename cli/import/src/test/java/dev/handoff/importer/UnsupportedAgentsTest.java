@@ -39,7 +39,7 @@ final class UnsupportedAgentsTest {
     Imported imported = importGroupWith(agent);
 
     Samples.assertSpecContains(imported, "x: type: ocf");
-    assertTrue(imported.complete(), imported::spec);
+    Samples.assertNothingLost(imported);
   }
 
   @Test

@@ -1,5 +1,6 @@
 package dev.handoff.commands.init;
 
+import dev.handoff.importer.draft.KnownDatabase;
 import dev.handoff.ui.InvalidInputException;
 import java.io.IOException;
 import java.util.List;
@@ -15,13 +16,9 @@ import java.util.stream.Stream;
  * user is asked.
  */
 enum Database {
-  POSTGRESQL("postgresql(@.+|-[0-9]+)?", "patroni(@.+)?", "etcd", List.of(Election.PATRONI)),
-  REDIS(
-      "(redis[0-9]*|valkey)(-server)?(@.+|_[0-9]+)?",
-      "(redis[0-9]*|valkey)-sentinel(@.+)?",
-      "",
-      List.of(Election.SENTINEL, Election.BY_HAND)),
-  MYSQL("(mariadb|mysqld?)(@.+)?", "", "", List.of());
+  POSTGRESQL(KnownDatabase.POSTGRESQL, "etcd", List.of(Election.PATRONI)),
+  REDIS(KnownDatabase.REDIS, "", List.of(Election.SENTINEL, Election.BY_HAND)),
+  MYSQL(KnownDatabase.MYSQL, "", List.of());
 
   private static final String NO_REPLICAS = "none";
 
@@ -106,26 +103,21 @@ enum Database {
     }
   }
 
-  private final String serverPattern;
-  private final String electorPattern;
+  private final KnownDatabase known;
   private final String companionPattern;
 
   @SuppressWarnings("ImmutableEnumChecker") // made by List.of
   private final List<Election> elections;
 
   /**
-   * Creates a database from regular expressions that match the names of its systemd units.
+   * Defines how {@code init} sets up a known database.
    *
-   * @param electorPattern matches the unit that elects the primary, such as Patroni. If the user
-   *     names this unit, the first of the elections is the default
+   * @param companionPattern matches the other systemd units that belong to the database
+   * @param elections the mechanisms that can elect the primary. If the user names the unit of an
+   *     elector, such as Patroni, the first is the default
    */
-  Database(
-      String serverPattern,
-      String electorPattern,
-      String companionPattern,
-      List<Election> elections) {
-    this.serverPattern = serverPattern;
-    this.electorPattern = electorPattern;
+  Database(KnownDatabase known, String companionPattern, List<Election> elections) {
+    this.known = known;
     this.companionPattern = companionPattern;
     this.elections = elections;
   }
@@ -138,9 +130,7 @@ enum Database {
   static Optional<Database> findByUnits(List<String> units) throws InvalidInputException {
     List<Database> found =
         Stream.of(values())
-            .filter(each ->
-                anyUnitMatches(units, each.serverPattern)
-                    || anyUnitMatches(units, each.electorPattern))
+            .filter(each -> units.stream().anyMatch(each::isServerOrElector))
             .toList();
     if (found.size() > 1) {
       throw new InvalidInputException(
@@ -159,7 +149,7 @@ enum Database {
    */
   Optional<Election> chooseElection(List<String> units, String electedBy, Prompter prompter)
       throws InvalidInputException, IOException {
-    if (electedBy.isEmpty() && anyUnitMatches(units, electorPattern)) {
+    if (electedBy.isEmpty() && units.stream().anyMatch(known::isElector)) {
       return Optional.of(elections.getFirst().withRedisInstanceFrom(units));
     }
     StringBuilder choices = new StringBuilder();
@@ -189,7 +179,7 @@ enum Database {
    * empty string if the unit is not this database's server.
    */
   String timeoutsYaml(String unit) {
-    if (!anyUnitMatches(List.of(unit), serverPattern)) {
+    if (!known.isServer(unit)) {
       return "";
     }
     return this == POSTGRESQL ? POSTGRESQL_RECOVERY_COMMENT + TIMEOUTS_YAML : TIMEOUTS_YAML;
@@ -197,11 +187,11 @@ enum Database {
 
   /** Returns whether a unit belongs to this database. */
   boolean includesUnit(String unit) {
-    return Stream.of(serverPattern, electorPattern, companionPattern)
-        .anyMatch(pattern -> anyUnitMatches(List.of(unit), pattern));
+    return isServerOrElector(unit)
+        || unit.replaceFirst("\\.service$", "").matches(companionPattern);
   }
 
-  private static boolean anyUnitMatches(List<String> units, String pattern) {
-    return units.stream().anyMatch(unit -> unit.replaceFirst("\\.service$", "").matches(pattern));
+  private boolean isServerOrElector(String unit) {
+    return known.isServer(unit) || known.isElector(unit);
   }
 }

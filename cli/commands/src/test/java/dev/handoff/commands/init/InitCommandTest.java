@@ -219,6 +219,20 @@ final class InitCommandTest {
   }
 
   @Test
+  void anImportOfStorageLeavesTheProtectionToItsUser(@TempDir Path elsewhere) throws Exception {
+    String sample = Files.readString(Path.of("../../docs/samples/crm.txt"));
+    Path crm = Files.writeString(elsewhere.resolve("crm.txt"), sample + "primitive d Filesystem\n");
+
+    assertEquals(1, init("--cloud aws --from-pacemaker " + crm));
+
+    assertTrue(out.toString().contains("choose a protection"), out::toString);
+    var written =
+        (SpecResult.Valid)
+            SpecReader.read("spec", Files.readString(folder.resolve("cluster.yaml")));
+    assertEquals(1, written.openChoices().size());
+  }
+
+  @Test
   void anImportNamesTheCommandsThatItAllows(@TempDir Path elsewhere) throws Exception {
     String sample = Files.readString(Path.of("../../docs/samples/crm.txt"));
     Path crm = Files.writeString(elsewhere.resolve("crm.txt"), sample + "primitive app lsb:app\n");

@@ -67,7 +67,7 @@ public enum KnownServer {
       monitor: {tcp: {server: PORT, expect: '^220'}, interval: 2s}
       """),
   MYSQL(
-      List.of("mariadb", "mysql", "mysqld"),
+      List.of(KnownDatabase.MYSQL_UNITS),
       "3306",
       "",
       """
@@ -75,7 +75,7 @@ public enum KnownServer {
       monitor: {tcp: {server: PORT, expect: '^...\\x00'}, interval: 5s}
       """),
   POSTGRESQL(
-      List.of("postgresql(@.+|-[0-9]+)?"),
+      List.of(KnownDatabase.POSTGRESQL_UNITS),
       "5432",
       "",
       """

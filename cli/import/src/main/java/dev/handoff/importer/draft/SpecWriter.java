@@ -82,9 +82,14 @@ public final class SpecWriter {
     fields.forEach(field -> writeField(0, "", field));
   }
 
+  /** Writes lines of YAML at the top level of the spec. */
+  public void writeTopLevelYaml(String yaml) {
+    lines.addAll(yaml.lines().toList());
+  }
+
   /** Writes the peer link's settings, and adds a note about its UDP port and the failover time. */
   public void writePeerLink(LinkDraft link) {
-    lines.addAll(link.toYaml().lines().toList());
+    writeTopLevelYaml(link.toYaml());
     addNote("the peer link", link.describeFailover());
   }
 

@@ -6,6 +6,7 @@ import dev.handoff.importer.draft.ImportResult;
 import dev.handoff.importer.draft.ImportedNames;
 import dev.handoff.importer.draft.ImportedPrivateIps;
 import dev.handoff.importer.draft.ImportedPrograms;
+import dev.handoff.importer.draft.ImportedProtection;
 import dev.handoff.importer.draft.LinkDraft;
 import dev.handoff.importer.draft.NodeInterface;
 import dev.handoff.importer.draft.Quoting;
@@ -41,6 +42,7 @@ public final class KeepalivedImport {
   private static final String UNNEEDED_KEYWORDS =
       "interface|authentication|version|debug|accept|use_vmac|vmac_.*|garp_.*|dont_track_primary"
           + "|max_auto_priority|process_names|lvs_id|init_fail|promote_secondaries"
+          + "|unicast_ttl|mcast_dst_ip|check_unicast_src|skip_check_adv_addr|(lower|higher)_prio_.*"
           + "|vrrp_(script|track_process|version|strict|garp_.*|min_garp|gna_interval|mcast_group[46]"
           + "|check_unicast_src|skip_check_adv_addr|(lower|higher)_prio_.*|iptables|ipsets"
           + "|(rt_)?priority|no_swap|cpu_affinity|rlimit_rttime|process_name|netlink_.*|rx_bufs_.*)";
@@ -93,7 +95,9 @@ public final class KeepalivedImport {
     ImportedPrograms programs = new ImportedPrograms();
     Map<String, Optional<Directive>> configured = new LinkedHashMap<>();
     nodes.forEach(node -> configured.put(node, Optional.ofNullable(configsByNode.get(node))));
+    ImportedProtection protection = new ImportedProtection(remarks);
     for (VrrpGroup group : new LinkedHashSet<>(groupsByRouterId.values())) {
+      group.checkForData(protection);
       List<Field> fields = group.convertToFields(names, nodeInterface, programs, configured);
       if (!fields.isEmpty()) {
         groups.put(group.name(), fields);
@@ -110,6 +114,7 @@ public final class KeepalivedImport {
     TargetCloud target = cloud != null ? cloud : oci ? TargetCloud.OCI : TargetCloud.AWS;
     Map<String, List<Field>> machines = new LinkedHashMap<>();
     nodes.forEach(node -> machines.put(node, target.nodePlaceholders(node)));
+    String protectionYaml = protection.choose();
     SpecWriter writer = new SpecWriter(specName, "keepalived", remarks, names);
     writer.writeTopLevelFields(
         List.of(Field.placeholder("cluster", "imported", "the name of the cluster")));
@@ -127,6 +132,7 @@ public final class KeepalivedImport {
             .map(VrrpGroup::toleratedPause)
             .max(Duration::compareTo)
             .orElseThrow();
+    writer.writeTopLevelYaml(protectionYaml);
     writer.writePeerLink(new LinkDraft(nodes.size(), pause));
     writer.writeSection("nodes", machines);
     writer.writeSection("groups", groups);

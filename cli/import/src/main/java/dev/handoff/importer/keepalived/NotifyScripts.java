@@ -1,6 +1,7 @@
 package dev.handoff.importer.keepalived;
 
 import dev.handoff.config.Formats;
+import dev.handoff.importer.draft.ImportedProtection;
 import dev.handoff.importer.draft.Remarks;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -112,6 +113,23 @@ final class NotifyScripts {
     }
     unconverted.forEach(this::reportUnconvertedCommand);
     return units;
+  }
+
+  /**
+   * Records the storage and the databases that the scripts start on a new master. Also counts the
+   * commands that are not converted, because their user will replace them with services.
+   */
+  void checkForData(ImportedProtection protection) {
+    Set<String> everywhere = classifyUnitsByWhereTheyRun().everywhere();
+    for (ShellCommand command : masterCommands.keySet()) {
+      protection.checkForStorage("what '" + command.program() + "' controls", command.program());
+      for (String unit : unitsControlledBy(command, "start|restart")) {
+        protection.checkForStorage(unit, unit);
+        if (!everywhere.contains(unit)) {
+          protection.checkForDatabase(unit, unit);
+        }
+      }
+    }
   }
 
   private Units classifyUnitsByWhereTheyRun() {

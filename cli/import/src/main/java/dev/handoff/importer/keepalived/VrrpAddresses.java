@@ -415,12 +415,10 @@ final class VrrpAddresses {
     privateIpsToAssign()
         .forEach((ip, prefix) ->
             resources.add(
-                Stream.of(
-                        Field.of("type", "private-ip"),
-                        Field.of("address", ImportedPrivateIps.toYaml(ip)),
-                        Field.of("prefix", prefix))
-                    .filter(field -> !field.yaml().isEmpty())
-                    .toList()));
+                List.of(
+                    Field.of("type", "private-ip"),
+                    Field.of("address", ImportedPrivateIps.toYaml(ip)),
+                    Field.of("prefix", prefix.isEmpty() ? "none" : prefix))));
     routes.forEach((destination, tables) ->
         resources.add(
             List.of(

@@ -4,6 +4,7 @@ import dev.handoff.events.spec.ServiceType.Systemd;
 import dev.handoff.importer.draft.Field;
 import dev.handoff.importer.draft.ImportedNames;
 import dev.handoff.importer.draft.ImportedPrograms;
+import dev.handoff.importer.draft.ImportedProtection;
 import dev.handoff.importer.draft.KnownServer;
 import dev.handoff.importer.draft.LinkDraft;
 import dev.handoff.importer.draft.NodeInterface;
@@ -63,6 +64,11 @@ final class VrrpGroup {
 
   VrrpChecks checks() {
     return checks;
+  }
+
+  /** Records the storage and the databases that the group's notify scripts control. */
+  void checkForData(ImportedProtection protection) {
+    scripts.checkForData(protection);
   }
 
   boolean usesOci() {

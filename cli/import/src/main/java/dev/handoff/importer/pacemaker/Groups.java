@@ -20,6 +20,7 @@ final class Groups {
   private final ImportedNames names;
   private final Remarks remarks;
   private final ImportedAddresses addresses;
+  private final Monitors monitors;
   private final Services services;
   private final MetaAttributes meta;
   private final Layout layout;
@@ -31,7 +32,8 @@ final class Groups {
     this.names = conversion.names();
     this.remarks = conversion.remarks();
     this.addresses = new ImportedAddresses(conversion);
-    this.services = new Services(conversion);
+    this.monitors = new Monitors(conversion);
+    this.services = new Services(conversion, monitors);
     this.meta = meta;
     this.layout = layout;
   }
@@ -68,7 +70,7 @@ final class Groups {
       List<Field> fields = convertMemberToFields(member, memberName);
       if (!fields.isEmpty()) {
         names.register(member.id(), new SpecName(memberName, name, importedMembers.size()));
-        importedMembers.add(member);
+        importedMembers.add(monitors.withThresholdOfMonitors(member));
         resources.put(memberName, fields);
       }
     }

@@ -91,6 +91,29 @@ final class ImportedAddresses {
     };
   }
 
+  /**
+   * Returns whether a resource is an address that the owner adds to its interface. The agent {@code
+   * awsvip} only assigns its address in the cloud.
+   */
+  static boolean isAddedByOwner(Primitive primitive) {
+    return isAddress(primitive)
+        && "private-ip".equals(findAddressType(primitive))
+        && !primitive.agent().type().equals("awsvip");
+  }
+
+  /**
+   * Returns the IP that the packets for an address carry when they reach a node, or null if the
+   * resource does not name it.
+   */
+  static @Nullable String findIpAtWhichClientsArrive(Primitive address) {
+    Setting associated =
+        new ConsumableSettings(address.id(), address.parameters())
+            .takeFirst("private_ip_address", "private_ip");
+    return "elastic-ip".equals(findAddressType(address)) && associated != null
+        ? associated.value()
+        : findPrivateIp(address);
+  }
+
   static boolean isRoute(Primitive primitive) {
     return "route".equals(findAddressType(primitive));
   }
@@ -279,9 +302,8 @@ final class ImportedAddresses {
           "not a prefix from 1 to %1$d; the address goes on the interface as /%1$d"
               .formatted(bits));
     }
-    if (!primitive.agent().type().equals("awsvip")) {
-      fields.add(Field.of("prefix", Integer.toString(prefix == 0 ? bits : prefix)));
-    }
+    String length = Integer.toString(prefix == 0 ? bits : prefix);
+    fields.add(Field.of("prefix", isAddedByOwner(primitive) ? length : "none"));
     return fields;
   }
 

@@ -1,5 +1,6 @@
 package dev.handoff.importer.pacemaker;
 
+import dev.handoff.importer.draft.ImportedNames;
 import dev.handoff.importer.draft.Remarks;
 import dev.handoff.importer.model.Configuration;
 import dev.handoff.importer.model.ConfiguredConstraint;
@@ -79,6 +80,13 @@ final class Layout {
   /** Returns the ids of primitives that run on every node. */
   Set<String> runsEverywhereIds() {
     return runsEverywhereIds;
+  }
+
+  /** Returns whether a primitive has become a service that runs only on its group's owner. */
+  boolean runsOnlyOnOwner(Primitive primitive, ImportedNames names) {
+    return !ImportedAddresses.isAddress(primitive)
+        && names.find(primitive.id()) != null
+        && !runsEverywhereIds.contains(primitive.id());
   }
 
   /**

@@ -15,8 +15,11 @@ import dev.handoff.importer.model.Values;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
 import java.util.StringJoiner;
 import org.jspecify.annotations.Nullable;
 
@@ -25,6 +28,9 @@ final class Monitors {
 
   private final Remarks remarks;
   private final Settings defaults;
+
+  /** The ids of the primitives that have a converted monitor with {@code on-fail=fence}. */
+  private final Set<String> idsThatFenceOnFailure = new HashSet<>();
 
   Monitors(Conversion conversion) {
     this.remarks = conversion.remarks();
@@ -59,6 +65,19 @@ final class Monitors {
       case 1 -> List.of(Field.of("monitor", yamlMappings.getFirst()));
       default -> List.of(Field.of("monitor", "[" + String.join(", ", yamlMappings) + "]"));
     };
+  }
+
+  /**
+   * Returns a converted primitive with {@code migration-threshold=1} if a failed monitor fences its
+   * node, and otherwise unchanged. Its group then leaves the node at the first failure, as in
+   * Pacemaker.
+   */
+  Primitive withThresholdOfMonitors(Primitive primitive) {
+    return idsThatFenceOnFailure.contains(primitive.id())
+        ? primitive.withMeta(
+            Settings.of(Map.of("migration-threshold", "1"), primitive.line())
+                .withDefaults(primitive.meta()))
+        : primitive;
   }
 
   /**
@@ -136,6 +155,13 @@ final class Monitors {
               .formatted(level));
       return null;
     }
+    if (operation
+        .settings()
+        .withDefaults(defaults)
+        .value("on-fail", "")
+        .equalsIgnoreCase("fence")) {
+      idsThatFenceOnFailure.add(primitive.id());
+    }
     return formatMonitorYaml(
         monitorLabel, level > 0 ? "" : healthCheckYaml(primitive), interval, remaining);
   }
@@ -186,7 +212,12 @@ final class Monitors {
     switch (action) {
       case "restart" -> yamlFields.add("on-fail: restart");
       case "stop", "block", "ignore", "standby" -> yamlFields.add("on-fail: " + action);
-      case "fence", "demote", "restart-container" ->
+      case "fence" ->
+          remarks.reportChanged(
+              onFail.line(),
+              monitorLabel + " on-fail=fence",
+              "the group moves at the first failure (migration-threshold: 1), but the node stays on");
+      case "demote", "restart-container" ->
           remarks.reportChanged(
               onFail.line(),
               monitorLabel + " on-fail=" + action,

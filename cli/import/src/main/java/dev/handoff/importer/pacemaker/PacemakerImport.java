@@ -55,10 +55,12 @@ public final class PacemakerImport {
       throw remarks.nothingToImportError();
     }
     groups.reportOverlayAddresses();
+    new LateAddresses(conversion, layout).report();
     remarks.setSubject("");
     Map<String, List<Field>> nodes =
         new Nodes(conversion).convertToFieldsByName(probes.fieldsByAttribute().keySet());
     List<Field> topLevelFields = buildTopLevelFields(conversion, meta);
+    String protection = new FencingAndQuorum(conversion).convert(layout, nodes.size());
     if (groups.fieldsByGroupName().size() > 1) {
       conversion.addGroupOrderNote();
     }
@@ -70,6 +72,7 @@ public final class PacemakerImport {
     Dependencies.handleMissingDependencies(dependencies, layout, conversion, groups);
     SpecWriter writer = new SpecWriter(specName, "Pacemaker", remarks, conversion.names());
     writer.writeTopLevelFields(topLevelFields);
+    writer.writeTopLevelYaml(protection);
     writer.writePeerLink(LinkDraft.forNodes(nodes.size()));
     writer.writeSection("nodes", nodes);
     writer.writeSection("groups", groups.fieldsByGroupName());

@@ -6,8 +6,6 @@ import dev.handoff.importer.draft.ImportedNames;
 import dev.handoff.importer.draft.Quoting;
 import dev.handoff.importer.draft.Remarks;
 import dev.handoff.importer.model.ClusterProperties;
-import dev.handoff.importer.model.Entry;
-import dev.handoff.importer.model.Entry.Primitive;
 import dev.handoff.importer.model.MalformedConfigurationException;
 import dev.handoff.importer.model.Settings.Setting;
 import dev.handoff.importer.model.Values;
@@ -66,14 +64,12 @@ final class Properties {
   }
 
   /**
-   * Returns the top-level spec fields for cluster properties such as {@code stonith-enabled}, and
+   * Returns the top-level spec fields for cluster properties such as {@code symmetric-cluster}, and
    * reports all properties that have not been converted so far.
    */
   List<Field> convertRemainingProperties() throws MalformedConfigurationException {
     List<Field> fields = new java.util.ArrayList<>();
-    if (resolveFencingEnabled()) {
-      fields.add(Field.of("fence", "stop"));
-    }
+    remaining.takeMatching(FencingAndQuorum::handlesProperty);
     Setting symmetric = remaining.take("symmetric-cluster");
     if (symmetric != null && !Values.parseBoolean("symmetric-cluster", symmetric)) {
       fields.add(Field.of("symmetric-cluster", "false"));
@@ -82,7 +78,6 @@ final class Properties {
     if (stopAll != null && Values.parseBoolean("stop-all-resources", stopAll)) {
       fields.add(Field.of("stop-all-resources", "true"));
     }
-    reportNoQuorumPolicy();
     reportMaintenanceAndSkipDefaults();
     // Do not report these two properties, because MetaAttributes converts them as resource
     // defaults.
@@ -109,53 +104,6 @@ final class Properties {
         ClusterProperties.isKnown(name)
             ? "the controller has no such setting"
             : "not a known property of Pacemaker");
-  }
-
-  /**
-   * Returns whether the spec should enable fencing, and reports how fencing changes. Pacemaker
-   * enables fencing by default, but can only fence if a fence device is configured.
-   */
-  private boolean resolveFencingEnabled() throws MalformedConfigurationException {
-    Setting enabled = remaining.takeFirst("fencing-enabled", "stonith-enabled");
-    remaining.take("stonith-enabled");
-    List<Primitive> devices =
-        conversion.configuration().resources().stream()
-            .flatMap(Entry::primitives)
-            .filter(p -> p.agent().standard().equalsIgnoreCase("stonith"))
-            .toList();
-    boolean fencingEnabled = enabled == null || Values.parseBoolean("stonith-enabled", enabled);
-    if (fencingEnabled && devices.isEmpty() && enabled != null) {
-      remarks.reportLeftOut(
-          enabled.line(),
-          "property: stonith-enabled=true without a device",
-          "for fencing by the controller write fence: stop");
-    }
-    if (fencingEnabled && !devices.isEmpty()) {
-      remarks.reportChanged(
-          devices.getFirst().line(),
-          "fencing by " + devices.getFirst().agent(),
-          "the controller powers off the instance of an unreachable node: fence: stop");
-    }
-    return fencingEnabled && !devices.isEmpty();
-  }
-
-  private void reportNoQuorumPolicy() {
-    Setting policy = remaining.take("no-quorum-policy");
-    if (policy == null) {
-      return;
-    }
-    String description = "property: no-quorum-policy=" + Quoting.truncate(policy.value());
-    String reason = "nodes do not vote, the controller decides alone";
-    if (policy.value().equalsIgnoreCase("ignore")) {
-      remarks.reportNotNeeded(policy.line(), description, reason);
-    } else {
-      remarks.reportLeftOut(
-          policy.line(),
-          description,
-          reason
-              + "; to have a node that is cut off stop its groups, write self-fencing: {do: stop, after:"
-              + " …}");
-    }
   }
 
   private void reportMaintenanceAndSkipDefaults() throws MalformedConfigurationException {

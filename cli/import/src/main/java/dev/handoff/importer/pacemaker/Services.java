@@ -35,10 +35,10 @@ final class Services {
   private final Remarks remarks;
   private final Monitors monitors;
 
-  Services(Conversion conversion) {
+  Services(Conversion conversion, Monitors monitors) {
     this.conversion = conversion;
     this.remarks = conversion.remarks();
-    this.monitors = new Monitors(conversion);
+    this.monitors = monitors;
   }
 
   /**

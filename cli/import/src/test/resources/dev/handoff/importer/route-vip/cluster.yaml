@@ -10,6 +10,9 @@ defaults:
   failure-timeout: 0s
   when-all-fail: stop
 
+# A node that is cut off keeps running its services. If they write shared data, write 'fence: stop' instead.
+self-fencing: {do: ignore}
+
 # The beacons exchange heartbeats directly, for faster failover and fewer cloud writes.
 link: {}
 

@@ -6,15 +6,17 @@
 # fill in: cache-clone has no location that names a.example.com, b.example.com: it runs on every node, despite symmetric-cluster=false
 # fill in: node b.example.com: standby=on: a state, not a setting: after 'handoff apply', handoff standby b.example.com
 # fill in: property: maintenance-mode=true: a state, not a setting: after 'handoff apply', handoff maintenance on
-# fill in: property: no-quorum-policy=stop: nodes do not vote, the controller decides alone; to have a node that is cut off stop its groups, write self-fencing: {do: stop, after: …}
+# fill in: property: no-quorum-policy=stop: nodes do not vote, the controller decides alone; to have a node that is cut off stop its groups, set self-fencing: {do: stop}
 cluster: two-groups
-fence: stop
 symmetric-cluster: false
 defaults:
   resource-stickiness: 1
   migration-threshold: INFINITY
   failure-timeout: 0s
   when-all-fail: stop
+
+# The controller powers off a node that is cut off, before another node starts its services.
+fence: stop
 
 # The beacons exchange heartbeats directly, for faster failover and fewer cloud writes.
 link: {}
@@ -34,6 +36,7 @@ groups:
   db:
     priority: 10
     managed: false
+    migration-threshold: 1
     failure-timeout: 10m
     resources:
       db:

@@ -201,6 +201,11 @@ class ImportDifferentialTest {
         unmarked,
         spec.toString().lines().noneMatch(line -> line.strip().startsWith("# fill in:")),
         name);
+    if (unmarked) {
+      var valid =
+          assertInstanceOf(SpecResult.Valid.class, SpecReader.read("spec", spec.toString()));
+      assertEquals(List.of(), valid.openChoices(), name);
+    }
     count(lost.stream().map(ImportDifferentialTest::reason), losses);
     return lost.isEmpty();
   }
