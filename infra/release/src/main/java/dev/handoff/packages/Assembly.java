@@ -29,7 +29,7 @@ import java.util.List;
  *                                forwards, packet-probe, redis-is-primary,
  *                                metadata-for-root.nft, cpu-weight.conf
  * usr/lib/systemd/system/        the units, and a drop-in for login sessions
- * usr/lib/systemd/system-generators/handoff-beacon-generator
+ * usr/lib/systemd/system-generators/handoff-beacon-generator, handoff-block-units-generator
  * usr/share/doc/handoff-beacon/  copyright, changelog.gz, beacon.yaml
  * usr/share/man/man8/handoff-beacon.8.gz
  * </pre>
@@ -140,9 +140,11 @@ public final class Assembly {
       copy(sources.resolve(file.getFileName()), file);
     }
     copy(sources.resolve("cpu-weight.conf"), home.resolve("cpu-weight.conf"));
-    copyProgram(
-        sources.resolve("handoff-beacon-generator"),
-        root.resolve("usr/lib/systemd/system-generators/handoff-beacon-generator"));
+    for (String generator : List.of("handoff-beacon-generator", "handoff-block-units-generator")) {
+      copyProgram(
+          sources.resolve(generator),
+          root.resolve("usr/lib/systemd/system-generators").resolve(generator));
+    }
     documents(root.resolve("usr/share/doc/handoff-beacon"));
 
     // The outside check needs jdk.net, and Oracle's SDK the others beside java.base.

@@ -40,6 +40,7 @@ import dev.handoff.events.spec.ServiceType;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -136,9 +137,15 @@ public final class Host {
    */
   public List<Advice> checkSetup(Service service) throws InterruptedException {
     return refusalReason(service) == null
-        ? Task.runWithTimeout(
-            service.startTimeout(), task -> driverFor(service).checkSetup(service, task))
+        ? Task.runWithTimeout(service.startTimeout(), task -> checkSetup(service, task))
         : List.of();
+  }
+
+  private List<Advice> checkSetup(Service service, Task task) throws InterruptedException {
+    ServiceDriver driver = driverFor(service);
+    List<Advice> advice = new ArrayList<>(driver.checkSetup(service, task));
+    BackupChecks.findBootWarning(service, driver, task).map(Advice::warning).ifPresent(advice::add);
+    return advice;
   }
 
   /** Signals that the beacon is about to stop its services and exit. */

@@ -129,6 +129,7 @@ class SharedMachineTest extends SingleNodeCase {
     node.write("/usr/lib/systemd/system/stray.timer", "[Timer]\nOnActiveSec=1h\n");
     define("stray", "");
     becomeBackup(unit("stray.timer"));
+    overrideTheBlock("stray.service");
 
     node.sh("systemctl start stray");
 

@@ -79,7 +79,8 @@ abstract class SingleNodeCase {
   void removesTheBeaconsState() throws Exception {
     node.sh(
         "systemctl stop handoff-beacon; rm -rf /var/lib/handoff/* /run/handoff/lease* /run/handoff/fail* /run/handoff/services");
-    node.sh("systemctl reset-failed");
+    node.sh(
+        "rm -f /run/systemd/system/*.d/zzz.conf; systemctl daemon-reload; systemctl reset-failed");
     cloud.close();
   }
 
@@ -135,6 +136,17 @@ abstract class SingleNodeCase {
     begin(Role.BACKUP, services);
     await(Progress.BACKUP);
     await(Progress.BACKUP); // The drop-ins are written concurrently with the first heartbeat.
+  }
+
+  /** Lets a unit start on a backup, until the end of the test. */
+  void overrideTheBlock(String unit) throws Exception {
+    node.sh(
+        """
+        mkdir -p /run/systemd/system/%1$s.d
+        printf '[Unit]\\nConditionPathExists=\\n' >/run/systemd/system/%1$s.d/zzz.conf
+        systemctl daemon-reload
+        """
+            .formatted(unit));
   }
 
   void order(Role role) {

@@ -67,8 +67,9 @@ class UnitStopTest extends SingleNodeCase {
   @AfterEach
   void repairsTheMachine() throws Exception {
     node.sh("chown root /; mount -o remount,size=1G /run; systemctl stop server.socket");
+    node.sh("systemctl stop member.socket || :; rm -f /etc/systemd/system/member.socket");
     node.sh(
-        "systemctl stop handoff-beacon; systemctl stop server member; rm -f /run/handoff/no-start/*");
+        "systemctl stop handoff-beacon; systemctl stop server member shared; rm -f /run/handoff/no-start/*");
   }
 
   private void defineUnit(String name, String text) throws Exception {
@@ -77,8 +78,46 @@ class UnitStopTest extends SingleNodeCase {
   }
 
   @Test
-  void aMemberThatIsStartedOnABackupIsStopped() throws Exception {
+  void aBackupSkipsTheStartOfAMember() throws Exception {
     becomeBackup(unit("db"));
+    awaitDropIn("member");
+
+    node.sh("systemctl restart db; systemctl start member");
+
+    assertEquals("0", node.show("member", "ExecMainPID"));
+  }
+
+  @Test
+  void aMemberOfTwoExclusiveUnitsStartsWithEitherOfThem() throws Exception {
+    becomeBackup(unit("right.target"), unit("left.target"));
+    awaitDropIn("shared");
+    node.sh("systemctl start shared");
+    assertFalse(node.isPopulated("shared.service"));
+
+    node.sh("rm /run/handoff/no-start/right.target; systemctl start shared");
+
+    assertTrue(Integer.parseInt(node.show("shared", "ExecMainPID")) > 0);
+  }
+
+  @Test
+  void theSocketOfAMemberListensAgainOnTheNewOwner() throws Exception {
+    defineUnit("member.socket", "[Socket]\nListenDatagram=/run/member.socket\n");
+    node.sh("systemctl start member.socket");
+    becomeBackup(unit("db"));
+    awaitDropIn("member");
+    node.sh("logger --socket /run/member.socket request");
+    node.await("its failure", () -> node.show("member.socket", "ActiveState").equals("failed"));
+
+    order(Role.ACTIVE);
+    await(Progress.ACTIVE);
+
+    assertEquals("active", node.show("member.socket", "ActiveState"));
+  }
+
+  @Test
+  void aMemberThatStartsOnABackupAllTheSameIsStopped() throws Exception {
+    becomeBackup(unit("db"));
+    overrideTheBlock("member.service");
 
     node.sh("systemctl restart db");
 
@@ -102,6 +141,7 @@ class UnitStopTest extends SingleNodeCase {
   @Test
   void aMemberWithoutProcessesIsStoppedOnABackup() throws Exception {
     becomeBackup(unit("vpn.target"));
+    overrideTheBlock("tunnel.service");
 
     node.sh("systemctl restart vpn.target");
 
@@ -244,6 +284,10 @@ class UnitStopTest extends SingleNodeCase {
 
     await(Progress.ACTIVE);
     assertEquals(0, failures());
+  }
+
+  private void awaitDropIn(String unit) throws Exception {
+    node.await("the drop-in", () -> !node.show(unit, "DropInPaths").isEmpty());
   }
 
   private int starts() throws Exception {

@@ -8,6 +8,7 @@ import dev.handoff.beacon.host.exec.Task;
 import dev.handoff.beacon.loop.message.TaskResult;
 import dev.handoff.beacon.threads.Background;
 import dev.handoff.events.spec.Service;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -107,9 +108,26 @@ public final class BackupChecks {
     if (problem.isPresent()) {
       return TaskResult.Failed.of(problem.get());
     }
-    return service.backupCheck().isEmpty() || skipReason(service) != null
-        ? TaskResult.OK
-        : runBackupCheckCommand(service, task);
+    TaskResult result =
+        service.backupCheck().isEmpty() || skipReason(service) != null
+            ? TaskResult.OK
+            : runBackupCheckCommand(service, task);
+    return result instanceof TaskResult.Ok
+        ? findBootWarning(service, driver, task).<TaskResult>map(TaskResult.Ok::new).orElse(result)
+        : result;
+  }
+
+  /**
+   * Returns a warning if a boot of this node could check or mount the disk of an exclusive service.
+   * That is no obstacle to a start, because keeping the group away would not protect the disk.
+   *
+   * @throws InterruptedException if the thread is interrupted while it waits for a program
+   */
+  public static Optional<String> findBootWarning(Service service, ServiceDriver driver, Task task)
+      throws InterruptedException {
+    return service.runs() == Service.Runs.EVERYWHERE
+        ? Optional.empty()
+        : driver.findMount(service, task).flatMap(new Fstab(Path.of("/"))::findWarning);
   }
 
   /**
@@ -144,8 +162,8 @@ public final class BackupChecks {
   }
 
   /**
-   * Returns the warning that the service's latest backup check printed, or null if that check did
-   * not pass or printed no warning.
+   * Returns the warning of the service's latest backup check, or null if that check did not pass or
+   * had no warning.
    */
   public @Nullable String lastWarning(Service service) {
     PassedCheck last = passedChecks.get(service.name());

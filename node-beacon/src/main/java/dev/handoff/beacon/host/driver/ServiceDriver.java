@@ -57,6 +57,15 @@ public interface ServiceDriver {
   }
 
   /**
+   * Returns the file system that the service mounts, or empty if it is not known to mount one.
+   *
+   * @throws InterruptedException if the thread is interrupted while it waits for a program
+   */
+  default Optional<Fstab.Mount> findMount(Service service, Task task) throws InterruptedException {
+    return Optional.empty();
+  }
+
+  /**
    * Starts the service. Its monitors decide whether it is healthy.
    *
    * @throws InterruptedException if the thread is interrupted while it waits for a program

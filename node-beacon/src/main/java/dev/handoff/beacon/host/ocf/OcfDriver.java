@@ -2,6 +2,7 @@ package dev.handoff.beacon.host.ocf;
 
 import dev.handoff.beacon.config.Allowed;
 import dev.handoff.beacon.host.driver.Advice;
+import dev.handoff.beacon.host.driver.Fstab;
 import dev.handoff.beacon.host.driver.ServiceDriver;
 import dev.handoff.beacon.host.exec.CommandRun;
 import dev.handoff.beacon.host.exec.CommandRun.Result;
@@ -106,6 +107,17 @@ public final class OcfDriver implements ServiceDriver {
       advice.add(Advice.warning("validate-all: " + validation.message()));
     }
     return advice;
+  }
+
+  @Override
+  public Optional<Fstab.Mount> findMount(Service service, Task task) {
+    ServiceType.Ocf kind = (ServiceType.Ocf) service.kind();
+    String directory = kind.parameters().get("directory");
+    return ServiceType.Ocf.canonicalName(kind.agent()).equals("heartbeat:Filesystem")
+            && directory != null
+        ? Optional.of(
+            new Fstab.Mount(kind.parameters().getOrDefault("device", ""), directory, false))
+        : Optional.empty();
   }
 
   @Override

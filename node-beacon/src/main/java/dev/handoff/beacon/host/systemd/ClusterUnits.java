@@ -9,13 +9,14 @@ import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
+import java.util.stream.Stream;
 
 /**
  * Writes a systemd drop-in for each unit that the beacon manages. Pacemaker's drop-in has
@@ -31,9 +32,11 @@ import org.jspecify.annotations.Nullable;
  * </ul>
  *
  * <p>During a system shutdown, this ordering would also delay the beacon's own request to stop the
- * unit, so an exiting beacon removes the ordering first. A reboot removes all drop-ins. {@code
- * handoff-block-units.service} then restores the start conditions from a saved list before other
- * units start.
+ * unit, so an exiting beacon removes the ordering first.
+ *
+ * <p>Each of the {@link BlockedMembers} gets only the start condition, with the flag of its
+ * exclusive unit. A reboot removes all drop-ins, and the package restores the start conditions from
+ * the {@link BootList}.
  */
 public final class ClusterUnits {
 
@@ -74,10 +77,11 @@ public final class ClusterUnits {
   }
 
   private final Path unitDirectory;
-  private final @Nullable String stateDirectory;
+  private final BootList bootList;
   private final UnitFlags flags;
   private final boolean underSystemd;
   private Map<String, Use> unitsWithDropIns = Map.of();
+  private Map<String, Set<String>> membersWithDropIns = Map.of();
   private boolean shuttingDown;
 
   /**
@@ -89,7 +93,7 @@ public final class ClusterUnits {
    */
   public ClusterUnits(Path runDirectory, Map<String, String> environment) {
     this.unitDirectory = runDirectory.resolve("systemd/system");
-    this.stateDirectory = environment.get("STATE_DIRECTORY");
+    this.bootList = new BootList(environment);
     this.underSystemd = isStartedBySystemd(runDirectory, environment);
     this.flags = new UnitFlags(runDirectory.resolve("handoff"), underSystemd);
   }
@@ -143,27 +147,38 @@ public final class ClusterUnits {
   }
 
   /**
-   * Writes a drop-in for each of the given units, and removes the beacon's drop-ins from all other
-   * units.
+   * Writes a drop-in for each of the given units and members, and removes the beacon's drop-ins
+   * from all other units.
    *
+   * @param members the result of {@link BlockedMembers#find}
    * @return whether a drop-in changed, so that systemd needs a reload
    */
-  synchronized boolean syncDropIns(Map<String, Use> units) throws IOException {
+  synchronized boolean syncDropIns(Map<String, Use> units, Map<String, Set<String>> members)
+      throws IOException {
     if (shuttingDown || !underSystemd) {
       return false;
     }
     Map<String, Use> byFullName = new TreeMap<>();
     units.forEach((unit, use) -> byFullName.put(ServiceType.Systemd.fullName(unit), use));
     unitsWithDropIns = byFullName;
-    boolean changed =
-        removeDropInsExcept(
-            units.keySet().stream().map(this::dropInPath).collect(Collectors.toSet()));
+    membersWithDropIns = new TreeMap<>(members);
+    membersWithDropIns.keySet().removeAll(byFullName.keySet());
+    boolean changed = removeDropInsExcept(expectedDropIns());
     for (Map.Entry<String, Use> unit : units.entrySet()) {
       Files.createDirectories(flags.failedFlagPath(unit.getKey()).getParent());
       changed |=
           writeIfChanged(dropInPath(unit.getKey()), formatDropIn(unit.getKey(), unit.getValue()));
     }
+    for (Map.Entry<String, Set<String>> member : membersWithDropIns.entrySet()) {
+      changed |= writeIfChanged(dropInPath(member.getKey()), formatMemberDropIn(member.getValue()));
+    }
     return changed;
+  }
+
+  private Set<Path> expectedDropIns() {
+    return Stream.concat(unitsWithDropIns.keySet().stream(), membersWithDropIns.keySet().stream())
+        .map(this::dropInPath)
+        .collect(Collectors.toSet());
   }
 
   /**
@@ -171,27 +186,26 @@ public final class ClusterUnits {
    * systemd needs a reload.
    */
   synchronized boolean restoreDropIns() throws IOException {
-    return !unitsWithDropIns.keySet().stream().map(this::dropInPath).allMatch(Files::exists)
-        && syncDropIns(unitsWithDropIns);
+    return !expectedDropIns().stream().allMatch(Files::exists)
+        && syncDropIns(unitsWithDropIns, membersWithDropIns);
   }
 
-  /**
-   * Saves the names of the exclusive units and the paths of their no-start flags, so that {@code
-   * handoff-block-units.service} can keep the units from starting at the next boot.
-   */
-  void saveExclusiveUnitsForBoot(Map<String, Use> units) throws IOException {
-    if (underSystemd && stateDirectory != null) {
-      StateDirectory.replaceFileAtomically(
-          Path.of(stateDirectory, "exclusive-units"),
-          units.entrySet().stream()
-              .filter(unit -> unit.getValue() == Use.EXCLUSIVE)
-              .map(unit ->
-                  ServiceType.Systemd.fullName(unit.getKey())
-                      + " "
-                      + flags.noStartFlagPath(unit.getKey())
-                      + "\n")
-              .collect(Collectors.joining()));
+  /** Saves the exclusive units and their members, so that the next boot blocks them. */
+  void saveExclusiveUnitsForBoot(Map<String, Use> units, Map<String, Set<String>> members)
+      throws IOException {
+    if (!underSystemd) {
+      return;
     }
+    Map<String, Path> flagsByUnit = new TreeMap<>();
+    // One flag is enough for a member of several units, because a boot sets them all.
+    members.forEach((member, parents) ->
+        flagsByUnit.put(member, flags.noStartFlagPath(Collections.min(parents))));
+    units.forEach((unit, use) -> {
+      if (use == Use.EXCLUSIVE) {
+        flagsByUnit.put(ServiceType.Systemd.fullName(unit), flags.noStartFlagPath(unit));
+      }
+    });
+    bootList.save(flagsByUnit);
   }
 
   /** Records that the beacon is shutting down. From now on, drop-ins are only released. */
@@ -262,7 +276,17 @@ public final class ClusterUnits {
     return "ConditionPathExists=!" + flags.noStartFlagPath(unit) + "\n";
   }
 
-  private static boolean writeIfChanged(Path file, String text) throws IOException {
+  /** Returns the drop-in of a member, which may start as soon as one of its units may. */
+  private String formatMemberDropIn(Set<String> parents) {
+    // Use "|", which means "or", only if necessary, because it mixes with the unit's own "|" lines.
+    String condition = parents.size() > 1 ? "ConditionPathExists=|!" : "ConditionPathExists=!";
+    return parents.stream()
+        .map(parent -> condition + flags.noStartFlagPath(parent) + "\n")
+        .collect(Collectors.joining("", "[Unit]\n", ""));
+  }
+
+  /** Replaces a file unless it has the text already, and returns whether it was replaced. */
+  static boolean writeIfChanged(Path file, String text) throws IOException {
     if (Files.exists(file) && Files.readString(file).equals(text)) {
       return false;
     }

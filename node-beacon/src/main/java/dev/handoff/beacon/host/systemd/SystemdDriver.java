@@ -1,6 +1,7 @@
 package dev.handoff.beacon.host.systemd;
 
 import dev.handoff.beacon.host.driver.Advice;
+import dev.handoff.beacon.host.driver.Fstab;
 import dev.handoff.beacon.host.driver.ServiceDriver;
 import dev.handoff.beacon.host.exec.Task;
 import dev.handoff.beacon.host.state.UnitAliases;
@@ -46,6 +47,7 @@ public final class SystemdDriver implements ServiceDriver {
   private final ClusterUnits units;
   private final UnitAliases aliases;
   private final UnitMembers members;
+  private final BlockedMembers blockedMembers;
   private final LongConsumer onUnitDown;
   private final Map<String, RunningUnit> runningUnits = new ConcurrentHashMap<>();
 
@@ -70,6 +72,7 @@ public final class SystemdDriver implements ServiceDriver {
     this.units = units;
     this.aliases = aliases;
     this.members = new UnitMembers(this.systemctl, aliases);
+    this.blockedMembers = new BlockedMembers(this.systemctl, members);
     this.onUnitDown = onUnitDown;
   }
 
@@ -100,9 +103,10 @@ public final class SystemdDriver implements ServiceDriver {
       }
       Map<String, ClusterUnits.Use> uses = new TreeMap<>();
       managed.forEach((name, use) -> uses.put(aliases.resolve(name), use));
-      String failure = updateDropInsAndReload(() -> units.syncDropIns(uses));
+      Map<String, Set<String>> blocked = blockedMembers.find(uses);
+      String failure = updateDropInsAndReload(() -> units.syncDropIns(uses, blocked));
       try {
-        units.saveExclusiveUnitsForBoot(uses);
+        units.saveExclusiveUnitsForBoot(uses, blocked);
       } catch (IOException e) {
         return "the list for the next boot cannot be written: " + e.getMessage();
       }
@@ -226,10 +230,18 @@ public final class SystemdDriver implements ServiceDriver {
     return named;
   }
 
+  /**
+   * {@inheritDoc} Also updates the block of the unit's members, because this check runs once a
+   * minute on the owner as well as on a backup.
+   */
   @Override
   public Optional<String> findInstallationProblem(Service service, Task task)
       throws InterruptedException {
-    return switch (systemctl.show(unitName(service), task).unit().property("LoadState")) {
+    Systemctl.ShowResult shown = systemctl.show(unitName(service), task);
+    if (blockedMembers.update(unitName(service), shown, task)) {
+      Task.runInBackground(this::registerUnits);
+    }
+    return switch (shown.unit().property("LoadState")) {
       case "not-found" -> Optional.of("unit " + unitName(service) + " is not installed");
       case "masked" -> Optional.of("unit " + unitName(service) + " is masked");
       case "bad-setting" -> Optional.of("unit " + unitName(service) + " has a bad setting");
@@ -238,13 +250,28 @@ public final class SystemdDriver implements ServiceDriver {
   }
 
   @Override
+  public Optional<Fstab.Mount> findMount(Service service, Task task) throws InterruptedException {
+    if (!unitName(service).endsWith(".mount")) {
+      return Optional.empty();
+    }
+    UnitProperties unit = systemctl.show(unitName(service), task).unit();
+    // An active bind mount names the device below its source, which is not the service's own disk.
+    String device = unit.isDown() ? unit.property("What") : "";
+    return Optional.of(new Fstab.Mount(device, unit.property("Where"), true))
+        .filter(mount -> !mount.directory().isEmpty());
+  }
+
+  @Override
   public TaskResult start(Service service, Task task) throws InterruptedException {
     // Resolve the name again, because a deployment may have pointed an alias to another unit.
-    List<String> triggers =
-        resolveAlias(service, systemctl.show(nameInSpec(service), task), task).unit().triggeredBy();
+    UnitProperties properties =
+        resolveAlias(service, systemctl.show(nameInSpec(service), task), task).unit();
     String unit = unitName(service);
+    // Wait for new drop-ins, because a unit that was a member until now has another unit's flag.
+    updateDropInsAndReload(units::restoreDropIns);
     units.flags().allowStart(unit);
-    restartFailedTriggerUnits(unit, triggers, task);
+    restartFailedTriggerUnits(unit, properties.triggeredBy(), task);
+    restartFailedTriggersOfMembers(properties, task);
     TaskResult started = runStartJob(service, task);
     if (started instanceof TaskResult.Ok) {
       startWatchingUnit(service, task);
@@ -319,6 +346,17 @@ public final class SystemdDriver implements ServiceDriver {
         systemctl.call(task, List.of(unit, trigger), "reset-failed");
         systemctl.run(task, trigger, "start");
       }
+    }
+  }
+
+  private void restartFailedTriggersOfMembers(UnitProperties unit, Task task)
+      throws InterruptedException {
+    try {
+      for (var member : members.findUnlistedMembers(unit, task).entrySet()) {
+        restartFailedTriggerUnits(member.getKey(), member.getValue().triggeredBy(), task);
+      }
+    } catch (QueryException _) {
+      // Try the start anyway. It reports the error if systemd still does not answer.
     }
   }
 

@@ -48,8 +48,13 @@ final class UnitAdvice {
             "%s can start it while the cluster does not manage it: disable that if it is not needed"
                 .formatted(trigger));
       }
-      // Do not advise disabling the unit behind an alias, because that deletes the alias.
-      if (!isAlias && unit.property("UnitFileState").startsWith("enabled")) {
+      if (unit.property("UnitFileState").equals("enabled-runtime") && !unit.wantedBy().isEmpty()) {
+        // A generator enables the unit again at each boot, as Debian's does for PostgreSQL.
+        warnings.add(
+            "unit starts with %s, even after 'systemctl disable %s': make sure that no boot starts that"
+                .formatted(String.join(" and ", unit.wantedBy()), unitName));
+      } else if (!isAlias && unit.property("UnitFileState").startsWith("enabled")) {
+        // Do not advise disabling the unit behind an alias, because that deletes the alias.
         warnings.add("unit is enabled at boot: run 'systemctl disable %s'".formatted(unitName));
       }
     }

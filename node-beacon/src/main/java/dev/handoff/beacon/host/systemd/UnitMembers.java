@@ -18,6 +18,12 @@ import java.util.Set;
  */
 final class UnitMembers {
 
+  private enum Selection {
+    TO_STOP,
+    UNSHARED,
+    UNLISTED
+  }
+
   private final Systemctl systemctl;
   private final UnitAliases aliases;
   private volatile Set<String> specUnits = Set.of();
@@ -35,6 +41,11 @@ final class UnitMembers {
     specUnits = Set.copyOf(units);
   }
 
+  /** Returns the full names of the units in the spec, with each known alias resolved. */
+  List<String> specUnits() {
+    return specUnits.stream().map(aliases::resolve).toList();
+  }
+
   /** Returns whether the unit is a timer, socket or path unit, judging by its name. */
   static boolean isTriggerUnit(String unit) {
     return unit.endsWith(".timer") || unit.endsWith(".socket") || unit.endsWith(".path");
@@ -48,7 +59,7 @@ final class UnitMembers {
    */
   Map<String, UnitProperties> findMembers(UnitProperties parentUnit, Task task)
       throws QueryException, InterruptedException {
-    return findMembers(parentUnit, true, task);
+    return findMembers(parentUnit, Selection.TO_STOP, task);
   }
 
   /**
@@ -58,18 +69,30 @@ final class UnitMembers {
    */
   Map<String, UnitProperties> findUnsharedMembers(UnitProperties parentUnit, Task task)
       throws QueryException, InterruptedException {
-    return findMembers(parentUnit, false, task);
+    return findMembers(parentUnit, Selection.UNSHARED, task);
+  }
+
+  /**
+   * Like {@link #findMembers(UnitProperties, Task)}, but omits the units that the spec lists as
+   * separate services, with their own members. It also omits the instances that a socket starts for
+   * each connection, so the result does not depend on what runs.
+   */
+  Map<String, UnitProperties> findUnlistedMembers(UnitProperties parentUnit, Task task)
+      throws QueryException, InterruptedException {
+    return findMembers(parentUnit, Selection.UNLISTED, task);
   }
 
   private Map<String, UnitProperties> findMembers(
-      UnitProperties parentUnit, boolean withSharedParts, Task task)
+      UnitProperties parentUnit, Selection selection, Task task)
       throws QueryException, InterruptedException {
     Map<String, UnitProperties> members = new LinkedHashMap<>();
     Deque<UnitProperties> toVisit = new ArrayDeque<>(List.of(parentUnit));
     while (!toVisit.isEmpty()) {
       UnitProperties unit = toVisit.remove();
       List<String> names = new ArrayList<>(unit.parts());
-      names.addAll(findTriggeredUnits(unit, task));
+      if (selection != Selection.UNLISTED || !unit.startsInstancePerConnection()) {
+        names.addAll(findTriggeredUnits(unit, task));
+      }
       for (String name : names) {
         if (members.containsKey(name) || name.equals(parentUnit.property("Id"))) {
           continue;
@@ -79,9 +102,12 @@ final class UnitMembers {
         // a separate service. A stop includes every PartOf= unit, because systemd stops it together
         // with its parent in any case.
         boolean isIncluded =
-            withSharedParts
-                ? unit.parts().contains(name) || !isListed(member.names())
-                : !isListed(member.names()) && !hasOtherRunningParent(member, unit, task);
+            switch (selection) {
+              case TO_STOP -> unit.parts().contains(name) || !isListed(member.names());
+              case UNSHARED ->
+                  !isListed(member.names()) && !hasOtherRunningParent(member, unit, task);
+              case UNLISTED -> !isListed(member.names());
+            };
         if (isIncluded) {
           members.put(name, member);
           toVisit.add(member);
@@ -92,7 +118,7 @@ final class UnitMembers {
   }
 
   private boolean isListed(List<String> namesOfUnit) {
-    return specUnits.stream().map(aliases::resolve).anyMatch(namesOfUnit::contains);
+    return specUnits().stream().anyMatch(namesOfUnit::contains);
   }
 
   /** Returns whether a member is also part of another unit that the spec lists, and that runs. */
@@ -113,7 +139,7 @@ final class UnitMembers {
     String name = unit.property("Id");
     // A socket with Accept=yes starts one service instance for each connection. Find the instances
     // by name (NAME@NUMBER...), because the socket no longer lists them after a daemon-reload.
-    if (unit.property("Accept").equals("yes")) {
+    if (unit.startsInstancePerConnection()) {
       return systemctl.listUnits(name.replaceFirst("(@.*)?\\.socket$", "@[0-9]*.service"), task);
     }
     return isTriggerUnit(name) ? unit.triggeredUnits() : List.of();

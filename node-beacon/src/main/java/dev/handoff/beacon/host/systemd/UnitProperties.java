@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,7 +27,7 @@ record UnitProperties(Map<String, String> values) {
           + "InvocationID,InactiveExitTimestampMonotonic,ActiveEnterTimestampMonotonic,"
           + "TriggeredBy,Restart,"
           + "LoadState,UnitFileState,Type,RemainAfterExit,ConsistsOf,PartOf,DropInPaths,"
-          + "BindsTo,Id,ControlGroup,KillMode,Triggers,Accept,Names";
+          + "BindsTo,Id,ControlGroup,KillMode,Triggers,Accept,Names,Requires,Wants,WantedBy,What,Where";
 
   UnitProperties {
     values = Map.copyOf(values);
@@ -115,6 +116,23 @@ record UnitProperties(Map<String, String> values) {
   /** Returns the units that this unit starts, if it is a socket, timer or path unit. */
   List<String> triggeredUnits() {
     return parseUnitNames("Triggers");
+  }
+
+  /** Returns whether this is a socket that starts one service instance for each connection. */
+  boolean startsInstancePerConnection() {
+    return property("Accept").equals("yes");
+  }
+
+  /** Returns the units that declare {@code Wants=} on this unit, and therefore start it. */
+  List<String> wantedBy() {
+    return parseUnitNames("WantedBy");
+  }
+
+  /** Returns the file system checks that a start of this unit begins with, if it is a mount. */
+  List<String> fileSystemChecks() {
+    return Stream.concat(parseUnitNames("Requires").stream(), parseUnitNames("Wants").stream())
+        .filter(name -> property("Id").endsWith(".mount") && name.startsWith("systemd-fsck@"))
+        .toList();
   }
 
   /** Returns the unit's full name and its aliases. */

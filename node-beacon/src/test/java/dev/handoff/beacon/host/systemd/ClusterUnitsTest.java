@@ -2,6 +2,7 @@ package dev.handoff.beacon.host.systemd;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
@@ -9,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
@@ -44,7 +46,7 @@ class ClusterUnitsTest {
 
   @Test
   void keepsSystemdFromRestartingAServiceAndFromStoppingItBeforeTheBeacon() throws Exception {
-    assertTrue(unitsIn(run).syncDropIns(exclusive("haproxy")));
+    assertTrue(unitsIn(run).syncDropIns(exclusive("haproxy"), Map.of()));
 
     assertEquals(
         """
@@ -67,7 +69,7 @@ class ClusterUnitsTest {
 
   @Test
   void omitsServiceSectionForMountUnit() throws Exception {
-    unitsIn(run).syncDropIns(exclusive("srv-data.mount"));
+    unitsIn(run).syncDropIns(exclusive("srv-data.mount"), Map.of());
 
     String text = Files.readString(folder.resolve("srv-data.mount.d/zz-handoff-beacon.conf"));
     assertFalse(text.contains("[Service]"), text);
@@ -75,9 +77,9 @@ class ClusterUnitsTest {
 
   @Test
   void secondMarkNeedsNoReload() throws Exception {
-    unitsIn(run).syncDropIns(exclusive("a", "b.service"));
+    unitsIn(run).syncDropIns(exclusive("a", "b.service"), Map.of());
 
-    assertFalse(unitsIn(run).syncDropIns(exclusive("b", "a.service")));
+    assertFalse(unitsIn(run).syncDropIns(exclusive("b", "a.service"), Map.of()));
   }
 
   @Test
@@ -85,23 +87,23 @@ class ClusterUnitsTest {
     Path other = Files.createDirectories(folder.resolve("a.service.d")).resolve("override.conf");
     Files.writeString(other, "");
     ClusterUnits units = unitsIn(run);
-    units.syncDropIns(exclusive("a", "b"));
+    units.syncDropIns(exclusive("a", "b"), Map.of());
 
-    assertTrue(units.syncDropIns(exclusive("b")));
+    assertTrue(units.syncDropIns(exclusive("b"), Map.of()));
 
     assertEquals(List.of(other, folder.resolve("b.service.d/zz-handoff-beacon.conf")), files());
   }
 
   @Test
   void unitNameCannotEscapeFolder() throws Exception {
-    unitsIn(run).syncDropIns(exclusive("../../etc/passwd"));
+    unitsIn(run).syncDropIns(exclusive("../../etc/passwd"), Map.of());
 
     assertTrue(files().stream().allMatch(file -> file.startsWith(folder)), files()::toString);
   }
 
   @Test
   void writesNothingWhereSystemdHasNotBootedTheMachine() throws Exception {
-    assertFalse(unitsIn(folder.resolve("missing")).syncDropIns(exclusive("a")));
+    assertFalse(unitsIn(folder.resolve("missing")).syncDropIns(exclusive("a"), Map.of()));
 
     assertEquals(List.of(), files());
   }
@@ -109,9 +111,9 @@ class ClusterUnitsTest {
   @Test
   void writesNothingUnlessStartedBySystemd() throws Exception {
     ClusterUnits lab = new ClusterUnits(run, Map.of());
-    unitsIn(run).syncDropIns(exclusive("a"));
+    unitsIn(run).syncDropIns(exclusive("a"), Map.of());
 
-    assertFalse(lab.syncDropIns(exclusive("b")));
+    assertFalse(lab.syncDropIns(exclusive("b"), Map.of()));
     lab.prepareForShutdown();
     assertFalse(lab.releaseIfShuttingDown("a") || lab.releaseAllIfShuttingDown());
 
@@ -121,7 +123,7 @@ class ClusterUnitsTest {
   @Test
   void keepsOnlyTheStartConditionWhileTheBeaconShutsDown() throws Exception {
     ClusterUnits units = unitsIn(run);
-    units.syncDropIns(exclusive("a", "b", "c"));
+    units.syncDropIns(exclusive("a", "b", "c"), Map.of());
 
     assertFalse(units.releaseIfShuttingDown("a") || units.releaseAllIfShuttingDown());
     units.prepareForShutdown();
@@ -139,8 +141,31 @@ class ClusterUnitsTest {
     ClusterUnits units = unitsIn(run);
     units.prepareForShutdown();
 
-    assertFalse(units.syncDropIns(exclusive("a")));
+    assertFalse(units.syncDropIns(exclusive("a"), Map.of()));
     assertEquals(List.of(), files());
+  }
+
+  @Test
+  void savesTheBootListInTheStateDirectoryAlthoughItsCopyCannotBeWritten() throws Exception {
+    Path notAFolder = Files.createFile(run.resolve("etc"));
+    ClusterUnits units =
+        new ClusterUnits(
+            run,
+            Map.of(
+                "NOTIFY_SOCKET", "/run/systemd/notify",
+                "STATE_DIRECTORY", run.toString(),
+                "CONFIGURATION_DIRECTORY", notAFolder.toString()));
+    Map<String, Set<String>> members = Map.of("part.service", Set.of("a.service"));
+
+    assertThrows(IOException.class, () -> units.saveExclusiveUnitsForBoot(exclusive("a"), members));
+
+    assertEquals(
+        """
+        a.service %1$s/handoff/no-start/a.service
+        part.service %1$s/handoff/no-start/a.service
+        """
+            .formatted(run),
+        Files.readString(run.resolve("exclusive-units")));
   }
 
   private static ClusterUnits unitsIn(Path folder) {

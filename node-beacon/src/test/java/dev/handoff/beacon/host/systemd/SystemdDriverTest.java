@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.handoff.beacon.Plans;
+import dev.handoff.beacon.host.driver.Advice;
 import dev.handoff.beacon.host.exec.Task;
 import dev.handoff.beacon.host.state.UnitAliases;
 import dev.handoff.beacon.loop.message.InspectionResult;
@@ -274,12 +275,55 @@ class SystemdDriverTest {
 
   @Test
   void marksManagedUnitsOnce() throws Exception {
-    SystemdDriver driver = systemctl("echo \"$*\" >> " + folder + "/calls");
+    SystemdDriver driver = systemctl("test $1 = show || echo \"$*\" >> " + folder + "/calls");
 
     assertNull(driver.manageUnits(Map.of("httpd", ClusterUnits.Use.EXCLUSIVE)));
     assertNull(driver.manageUnits(Map.of("httpd", ClusterUnits.Use.EXCLUSIVE)));
 
     assertEquals("daemon-reload\n", Files.readString(folder.resolve("calls")));
+  }
+
+  @Test
+  void theBackupCheckBlocksAMemberThatWasAddedLater() throws Exception {
+    Path parts = Files.createFile(folder.resolve("parts"));
+    SystemdDriver driver =
+        systemctl("echo ActiveState=active; case $4 in httpd*) cat %s;; esac".formatted(parts));
+    driver.manageUnits(Map.of("httpd", ClusterUnits.Use.EXCLUSIVE));
+    Files.writeString(parts, "ConsistsOf=part.service\n");
+
+    driver.findInstallationProblem(HTTPD, new Task(1));
+
+    await().until(() -> Files.exists(dropInOf("part.service")));
+  }
+
+  @Test
+  void aMemberStaysBlockedWhileSystemdDoesNotAnswer() throws Exception {
+    SystemdDriver driver =
+        systemctl(
+            "echo ActiveState=inactive; case $4 in httpd*) echo ConsistsOf=part.service;; esac");
+    driver.manageUnits(Map.of("httpd", ClusterUnits.Use.EXCLUSIVE));
+    systemctl("exit 1");
+
+    driver.manageUnits(Map.of("httpd", ClusterUnits.Use.EXCLUSIVE));
+
+    assertTrue(Files.exists(dropInOf("part.service")));
+  }
+
+  private Path dropInOf(String unit) {
+    return folder.resolve("systemd/system").resolve(unit + ".d", ClusterUnits.DROP_IN_NAME);
+  }
+
+  @Test
+  void doesNotAdviseDisablingAUnitThatAGeneratorEnables() throws Exception {
+    SystemdDriver driver =
+        systemctl(
+            "printf 'ActiveState=inactive\\nUnitFileState=enabled-runtime\\nWantedBy=all.service\\n'");
+
+    assertEquals(
+        List.of(
+            Advice.warning(
+                "unit starts with all.service, even after 'systemctl disable httpd': make sure that no boot starts that")),
+        driver.checkSetup(HTTPD, new Task(1)));
   }
 
   @Test
