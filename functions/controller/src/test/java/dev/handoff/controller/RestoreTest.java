@@ -59,6 +59,33 @@ class RestoreTest {
   }
 
   @Test
+  void aCommitWhileNoOrdersCanBeReadDoesNotHideTheRestore() {
+    Orders before = cluster.orders("node-b");
+    cluster.channel.outage("throttled");
+    // Like any commit after a restore, this one gives the old record a version above the orders'.
+    cluster.store.commit(cluster.spec.cluster(), found().version(), backup.record());
+    cluster.schedule();
+    cluster.channel.outage(null);
+
+    cluster.schedule();
+
+    assertTrue(cluster.record().isRestoredFromBackup());
+    assertEquals(before, cluster.orders("node-b"));
+  }
+
+  @Test
+  void aLaterSpecInTheOrdersShowsARestoreWithTheSameEpochs() {
+    Reading.Found beforeEdit = found();
+    cluster.apply(cluster.spec.withSelfFencing(SelfFencing.IGNORE));
+    cluster.advance(3);
+
+    cluster.store.commit(cluster.spec.cluster(), found().version(), beforeEdit.record());
+    cluster.schedule();
+
+    assertTrue(cluster.record().isRestoredFromBackup());
+  }
+
+  @Test
   void aCommandDoesNotHideTheRestore() {
     restore(backup);
 

@@ -159,7 +159,8 @@ class WarningsTest {
             return super.commit(name, version, next.withGroups(stuck.groups()));
           }
         };
-    // The record must not be behind the orders that the nodes already have.
+    // The record must not be behind the orders that the nodes have, or that they would get.
+    cluster.actors.keySet().forEach(node -> cluster.channel.deaf(node, true));
     for (long version = 0; version < cluster.orders("node-a").revision() + 10; version++) {
       losesHandovers.commit(cluster.spec.cluster(), version, stuck);
     }

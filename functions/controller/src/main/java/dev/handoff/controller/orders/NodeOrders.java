@@ -6,6 +6,7 @@ import dev.handoff.controller.port.NodeChannel.NodeReading;
 import dev.handoff.controller.record.Assignment;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.controller.record.Holder;
+import dev.handoff.controller.record.PlanVersions;
 import dev.handoff.events.Order;
 import dev.handoff.events.Orders;
 import dev.handoff.events.Role;
@@ -129,8 +130,20 @@ public final class NodeOrders {
           // record has replaced this record's orders, and so is newer.
           return stored != null
               && (record.hasIssued(stored)
-                  ? stored.revision() > version
+                  ? stored.revision() > version || showLaterDecision(stored, record)
                   : !record.worstCasePlansOf(node.getKey()).unknown());
         });
+  }
+
+  /**
+   * Returns whether orders have a later spec than the record, or a later epoch under the same spec.
+   * This still shows a restore after a commit has given the record a new version, which happens if
+   * no orders could be read at first.
+   */
+  private static boolean showLaterDecision(Orders orders, ClusterRecord record) {
+    return PlanVersions.isCurrent(record, orders.planVersion())
+        ? orders.orders().stream()
+            .anyMatch(order -> order.epoch() > record.group(order.group()).epoch())
+        : PlanVersions.isLater(record, orders.planVersion());
   }
 }

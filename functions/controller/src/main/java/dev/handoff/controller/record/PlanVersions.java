@@ -52,6 +52,14 @@ public final class PlanVersions {
     return version.startsWith(of(record, ""));
   }
 
+  /** Returns whether a plan version belongs to a spec that followed the record's current spec. */
+  public static boolean isLater(ClusterRecord record, String version) {
+    Matcher parts = VERSION.matcher(version);
+    return parts.matches()
+        && parts.group(1).equals(record.incarnation())
+        && Long.parseLong(parts.group(2)) > record.specNumber();
+  }
+
   /**
    * Returns, for each service, an id of the spec that last added the service; see {@link
    * Plan#entries}.

@@ -246,13 +246,6 @@ final class FaultPlan {
         kinds.addAll(Collections.nCopies(everyday ? EVERYDAY_WEIGHT : 1, kind));
       }
     }
-    if (kinds.contains(FaultKind.RESTORE)) {
-      // Only the nodes' orders reveal a restore, so the controller misses one while it cannot read
-      // them; see internals/handover.md. Leave out the faults that make such reads fail.
-      kinds.removeIf(FaultKind.STORE_DOWN::equals);
-      kinds.remove(FaultKind.STORE_THROTTLES);
-      kinds.remove(FaultKind.CURSORS_EXPIRE);
-    }
     return kinds.isEmpty() ? List.of(FaultKind.NODE_CRASH) : kinds;
   }
 

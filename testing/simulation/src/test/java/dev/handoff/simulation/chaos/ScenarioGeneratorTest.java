@@ -42,19 +42,6 @@ class ScenarioGeneratorTest {
   }
 
   @Test
-  void noRestoreIsCombinedWithFailedReadsOfTheOrders() {
-    for (ChaosScenario scenario : SCENARIOS) {
-      List<FaultKind> kinds = scenario.faults().stream().map(Fault::kind).toList();
-
-      assertFalse(
-          kinds.contains(FaultKind.RESTORE)
-              && (kinds.contains(FaultKind.STORE_DOWN)
-                  || kinds.contains(FaultKind.STORE_THROTTLES)),
-          "seed " + scenario.seed());
-    }
-  }
-
-  @Test
   void anAimedFaultBeginsWithTheCommitThatChangesAPhase() {
     ClusterSpec spec =
         SCENARIOS.stream()
