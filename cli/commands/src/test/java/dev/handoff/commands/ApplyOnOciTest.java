@@ -136,6 +136,7 @@ final class ApplyOnOciTest {
             cluster: %s
             heartbeat: {interval: %s, timeout: 5s}
             nodes: {n1: {instance: ocid1.instance.oc1..n1}, n2: {instance: ocid1.instance.oc1..n2}}
+            self-fencing: {do: ignore}
             groups: {front: {resources: {s: {type: systemd, unit: httpd}}}}
             """
                 .formatted(cluster, interval));

@@ -301,6 +301,7 @@ final class DeployedTest {
         """
         cluster: first
         nodes: {a: {}, b: {}}
+        self-fencing: {do: ignore}
         groups: {front: {resources: {s: {type: process, command: [sleep, inf]}}}}
         """);
     world.front.function(call -> call.returns(reply(new Reply.Done("created"))));
@@ -337,6 +338,7 @@ final class DeployedTest {
         """
         cluster: %s
         nodes: {n1: {instance: %s}}
+        self-fencing: {do: ignore}
         groups: {front: {resources: {s: {type: systemd, unit: httpd}}}}
         """
             .formatted(cluster, WEB.nodes().getFirst().instance());

@@ -32,6 +32,7 @@ final class HandoffTest {
       nodes:
         a: {instance: i-1, interface: eni-1}
         b: {instance: i-2, interface: eni-2}
+      self-fencing: {do: ignore}
       groups:
         front:
           resources:

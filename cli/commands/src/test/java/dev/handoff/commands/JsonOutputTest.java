@@ -41,6 +41,7 @@ final class JsonOutputTest {
       """
       cluster: web
       nodes: {a: {instance: i-a, interface: eni-a}, b: {instance: i-b, interface: eni-b}}
+      self-fencing: {do: ignore}
       groups:
         front:
           migration-threshold: INFINITY

@@ -14,6 +14,8 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tests that the CLI rejects ambiguous input. */
 final class NoGuessingTest {
@@ -22,6 +24,7 @@ final class NoGuessingTest {
       cluster: web # i-FILL-IN-lb1 and i-FILL-IN-lb2 came from the import
       nodes:
         lb1: {instance: i-FILL-IN-lb1}
+      self-fencing: {do: ignore}
       groups: {front: {resources: {httpd: {type: systemd, unit: httpd}}}}
       """;
 
@@ -37,6 +40,17 @@ final class NoGuessingTest {
     Path spec = Files.writeString(folder.resolve("web.yaml"), IMPORTED);
     assertEquals(ExitCode.FAILED, terminal.run("validate", spec.toString()));
     terminal.assertError("web.yaml:3:19: i-FILL-IN-lb1 is a placeholder");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"validate", "apply", "apply --dry-run"})
+  void aSpecWithoutAChoiceOfProtectionIsRefused(String command, @TempDir Path folder)
+      throws IOException {
+    Path spec =
+        Files.writeString(folder.resolve("web.yaml"), IMPORTED.replaceAll("self-fencing.*\n", ""));
+
+    assertEquals(ExitCode.BAD_INPUT, terminal.run((command + " " + spec).split(" ")));
+    terminal.assertError("web.yaml:4:30: 'httpd' must run on only one node");
   }
 
   @Test

@@ -66,6 +66,7 @@ public final class SimulatedAccount implements Installations, Time {
         node-a: {instance: i-a, interface: eni-a}
         node-b: {instance: i-b, interface: eni-b}
       heartbeat: {interval: 4s, timeout: 20s}
+      self-fencing: {do: ignore}
       groups:
         web:
           resources:

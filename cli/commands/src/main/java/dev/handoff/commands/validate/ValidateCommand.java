@@ -23,7 +23,9 @@ import picocli.CommandLine.Parameters;
     description = {
       "Check a cluster spec or a lab scenario for errors.",
       "The command reports each error with its line and column, and needs no cloud"
-          + " account. The exit code is 1 if the spec is valid but still contains placeholders."
+          + " account. It also refuses a spec that does not choose its protection from split brain,"
+          + " or omits the prefix of a private IP. The exit code is 1 if the spec is valid but"
+          + " still contains placeholders."
     },
     footer = "handoff validate cluster.yaml")
 public final class ValidateCommand extends BaseCommand {
@@ -70,11 +72,12 @@ public final class ValidateCommand extends BaseCommand {
       case SpecResult.Invalid invalid -> printErrors(invalid.toString());
       case SpecResult.Valid valid -> {
         valid.warnings().forEach(out()::println);
+        List<String> placeholders = Placeholders.findIn(file, valid.spec());
         if (!valid.openChoices().isEmpty()) {
+          placeholders.forEach(err()::println);
           yield printErrors(valid.describeOpenChoices());
         }
         out().println(file + ": " + summarizeSpec(valid.spec()));
-        List<String> placeholders = Placeholders.findIn(file, valid.spec());
         placeholders.forEach(err()::println);
         yield placeholders.isEmpty() ? ExitCode.DONE : ExitCode.FAILED;
       }

@@ -669,6 +669,34 @@ final class InitCommandTest {
     assertEquals(Duration.ofSeconds(90), database.stopTimeout());
   }
 
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          elastic-ip --service postgresql@15-main --elected-by none         | fence: stop
+          elastic-ip --service haproxy --service mariadb --elected-by none  | fence: stop
+          elastic-ip --service wg-quick@wg0                                 | self-fencing: {do: ignore}
+          nat-gateway                                                       | self-fencing: {do: ignore}
+          elastic-ip --service scheduler --service haproxy                  | self-fencing: {do: stop}
+          elastic-ip --service wg-quick@wg0 --service scheduler             | self-fencing: {do: stop}
+          elastic-ip --service patroni --service scheduler                  | self-fencing: {do: stop}
+          elastic-ip --service s1,s2,s3,s4,s5,s6                            | fence: stop
+          elastic-ip --service haproxy                                      |
+          elastic-ip --service patroni                                      |
+          """)
+  void choosesTheProtectionByTheProgramAndSaysSo(String options, @Nullable String line)
+      throws Exception {
+    init("--cloud aws --node a,b --address " + options);
+
+    List<String> written =
+        Files.readAllLines(folder.resolve("cluster.yaml")).stream()
+            .filter(each -> each.matches("(fence|self-fencing):.*"))
+            .toList();
+    assertEquals(line == null ? List.of() : List.of(line), written);
+    assertEquals(line != null, out.toString().contains("cluster.yaml has '"), out::toString);
+  }
+
   @Test
   void theCommentOnADatabasesStopNamesTheKeyOfTheHeartbeatTimeout() throws Exception {
     init("--cloud aws --node a,b --address elastic-ip --elected-by none --service mariadb");

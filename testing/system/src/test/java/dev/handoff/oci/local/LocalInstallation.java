@@ -172,7 +172,7 @@ public final class LocalInstallation implements AutoCloseable {
         resource-stickiness: %d
         migration-threshold: 1
         resources:
-          Cluster_VIP: {type: private-ip, address: %s}
+          Cluster_VIP: {type: private-ip, address: %s, prefix: none}
           http:
             type: process
             command: [/bin/sleep, "600"]

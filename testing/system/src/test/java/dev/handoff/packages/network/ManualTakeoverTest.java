@@ -99,7 +99,7 @@ final class ManualTakeoverTest {
 
   @Test
   void theBackupServesAloneIfTheOwnerIsCutOffWhileTheFunctionIsDown() throws Exception {
-    Sampler<String> runsOn = serve(SPEC);
+    Sampler<String> runsOn = serve(SPEC + "self-fencing: {do: ignore}\n");
     bed.lambda().setDown(true);
     bed.vpc().cut(owner.host(), Host.CLIENTS.primary());
 

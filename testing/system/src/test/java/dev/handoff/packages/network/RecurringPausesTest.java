@@ -53,6 +53,7 @@ final class RecurringPausesTest {
       nodes:
         node-a: {instance: i-0aaa, interface: eni-0aaa}
         node-b: {instance: i-0bbb, interface: eni-0bbb}
+      self-fencing: {do: ignore}
       groups:
         web:
           resources:

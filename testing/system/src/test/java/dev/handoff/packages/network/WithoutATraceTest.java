@@ -34,6 +34,7 @@ class WithoutATraceTest {
       nodes:
         node-a: {instance: i-0aaa, interface: eni-0aaa}
         node-b: {instance: i-0bbb, interface: eni-0bbb}
+      self-fencing: {do: ignore}
       groups:
         front:
           resources:
@@ -54,7 +55,7 @@ class WithoutATraceTest {
           spec -> spec + "constraints: [{type: location, group: front, node: node-b, score: 50}]\n",
           spec -> spec + "probes: {disk: {type: disk}}\n",
           spec -> spec.replace("interval: 500ms", "interval: 400ms"),
-          spec -> spec + "self-fencing: {after: 20s, do: stop}\n",
+          spec -> spec.replace("{do: ignore}", "{after: 20s, do: stop}"),
           spec -> spec.replaceAll(" +exporter: .*\n", ""));
 
   @SuppressWarnings("InlineFormatString") // The script is too long to stand inside a call.

@@ -33,6 +33,7 @@ final class DocumentedExamplesTest {
   @ValueSource(
       strings = {
         "heartbeat: {interval: 5s, timeout: 6s}",
+        "{cluster: c, groups: {g: {resources: {db: {type: systemd, unit: db}}}}}",
         "allow: {command: any}",
         "steps: [{explain: missing}]",
         "monitor: {tcp: 80}",

@@ -8,6 +8,7 @@ import com.networknt.schema.SchemaRegistry;
 import com.networknt.schema.SpecificationVersion;
 import dev.handoff.beacon.config.ConfigReader;
 import dev.handoff.beacon.config.ConfigResult;
+import dev.handoff.config.OpenChoice;
 import dev.handoff.config.SpecProblem;
 import dev.handoff.config.SpecReader;
 import dev.handoff.config.SpecResult;
@@ -79,6 +80,10 @@ enum FileFormat {
   /** Adds the top-level keys that an excerpt omits. */
   JsonObject complete(JsonObject excerpt) {
     JsonObject document = parse(base);
+    if (this == CLUSTER && !(excerpt.has("cluster") && excerpt.has("groups"))) {
+      // Only a whole spec has to show its choice of protection.
+      document.add("self-fencing", parse("do: ignore"));
+    }
     excerpt.asMap().forEach(document::add);
     return document;
   }
@@ -101,10 +106,11 @@ enum FileFormat {
       List<SpecProblem> problems =
           switch (this) {
             case CLUSTER ->
-                SpecReader.read("example", document.toString())
-                        instanceof SpecResult.Invalid invalid
-                    ? invalid.problems()
-                    : List.of();
+                switch (SpecReader.read("example", document.toString())) {
+                  case SpecResult.Invalid invalid -> invalid.problems();
+                  case SpecResult.Valid valid ->
+                      valid.openChoices().stream().map(OpenChoice::question).toList();
+                };
             case BEACON ->
                 ConfigReader.read(file, Map.of()) instanceof ConfigResult.Invalid invalid
                     ? invalid.problems()
