@@ -6,6 +6,7 @@ heartbeat:
 self-fencing:
   after: 1s
   do: reboot
+link: {port: 7000, interval: 100ms, timeout: 500ms}
 fence: stop
 limits:
   max-moves: 5

@@ -115,11 +115,34 @@ final class ConsistencyChecks {
         .ifPresent(slowest -> checkGroupStopsWithinTimeout(selfFencing, slowest, beat.timeout()));
     if (selfFencing.addressLeaseTime(beat.timeout()).isEmpty()) {
       spec.groups().stream()
+          .filter(spec::needsFencing)
           .flatMap(group -> group.addresses().stream())
           .filter(ConsistencyChecks::isLeasedOnInterface)
           .findFirst()
           .ifPresent(address -> warnTimeoutTooShortForLease(address, selfFencing, beat.timeout()));
     }
+    warnIfExemptGroupWaitsForTimeout(spec);
+  }
+
+  /**
+   * Warns that a group which needs no fencing still fails over slowly, because another group's
+   * self-fencing needs a long timeout and no peer link detects a dead node sooner.
+   */
+  private void warnIfExemptGroupWaitsForTimeout(ClusterSpec spec) {
+    Duration timeout = spec.beat().timeout();
+    if (spec.beat().link() != null
+        || timeout.compareTo(BeatSpec.DEFAULT.timeout()) <= 0
+        || spec.groups().stream().noneMatch(spec::needsFencing)) {
+      return;
+    }
+    spec.groups().stream()
+        .filter(group -> values.isValid(group) && !spec.needsFencing(group))
+        .findFirst()
+        .ifPresent(group ->
+            problems.warn(
+                specOrigin.child("self-fencing").place(),
+                "group %s does not wait for self-fencing, but a dead owner is detected only after the heartbeat.timeout of %s: add 'link: {}' to detect it in seconds"
+                    .formatted(Problems.quote(group.name()), Durations.format(timeout))));
   }
 
   private static boolean isLeasedOnInterface(Address address) {

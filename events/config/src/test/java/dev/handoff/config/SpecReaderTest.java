@@ -13,6 +13,7 @@ import dev.handoff.events.spec.Constraint;
 import dev.handoff.events.spec.Fencing;
 import dev.handoff.events.spec.GroupSpec;
 import dev.handoff.events.spec.Limits;
+import dev.handoff.events.spec.LinkSpec;
 import dev.handoff.events.spec.Meta;
 import dev.handoff.events.spec.Monitor;
 import dev.handoff.events.spec.NodeSpec;
@@ -93,7 +94,12 @@ class SpecReaderTest {
   @Test
   void readsTheClustersOwnSettings() {
     assertEquals("Everything-1", FULL.cluster());
-    assertEquals(BeatSpec.withoutLink(Duration.ofMillis(250), Duration.ofSeconds(90)), FULL.beat());
+    assertEquals(
+        new BeatSpec(
+            Duration.ofMillis(250),
+            Duration.ofSeconds(90),
+            new LinkSpec(7000, Duration.ofMillis(100), Duration.ofMillis(500))),
+        FULL.beat());
     assertEquals(
         new SelfFencing(Duration.ofSeconds(1), SelfFencing.Action.REBOOT), FULL.selfFencing());
     assertEquals(Fencing.STOP, FULL.fence());

@@ -31,6 +31,27 @@ class SpecWarningsTest {
   }
 
   @Test
+  void warnsThatOnlyTheLinkSparesAProxyTheLongTimeout() {
+    String yaml =
+        """
+        cluster: w
+        nodes: {a: }
+        self-fencing: {do: stop}
+        groups:
+          web: {resources: {proxy: {type: systemd, unit: haproxy, runs: everywhere}}}
+          data: {resources: {db: {type: systemd, unit: db, stop-timeout: 90s}}}
+        """;
+
+    assertEquals(
+        List.of(
+            "f:3:15: warning: group 'web' does not wait for self-fencing, but a dead owner is"
+                + " detected only after the heartbeat.timeout of 104s: add 'link: {}' to detect it"
+                + " in seconds"),
+        warnings(yaml));
+    assertEquals(List.of(), warnings(yaml + "link: {}"));
+  }
+
+  @Test
   void warnsOfAPasswordInASpec() {
     assertEquals(
         List.of(
@@ -123,7 +144,8 @@ class SpecWarningsTest {
         nodes: {a: {interface: eni-1}, b: {interface: eni-2}}
         heartbeat: {interval: 500ms, timeout: %s}
         self-fencing: {after: 1s, do: stop}
-        groups: {g: {resources: {vip: {type: private-ip, address: 10.0.0.9%s}}}}
+        groups: {g: {resources: {vip: {type: private-ip, address: 10.0.0.9%s},
+          db: {type: external, monitor: {tcp: 5432}}}}}
         """;
 
     assertEquals(

@@ -420,7 +420,7 @@ public final class BeaconLoop {
     if (unconfirmedSinceNanos != Nanos.NEVER) {
       modifiers.add(Group.Modifier.UNCONFIRMED);
     }
-    if (selfFencing.isEnabled()) {
+    if (selfFencing.protects(group)) {
       modifiers.add(Group.Modifier.SELF_FENCING);
     }
     Order order = orders.orderFor(group);

@@ -10,6 +10,7 @@ import dev.handoff.beacon.loop.message.Action;
 import dev.handoff.beacon.loop.message.Event;
 import dev.handoff.beacon.loop.message.Measurement;
 import dev.handoff.beacon.loop.service.MovedAddresses;
+import dev.handoff.beacon.loop.time.Nanos;
 import dev.handoff.events.Order;
 import dev.handoff.events.Plan;
 import dev.handoff.events.Role;
@@ -35,8 +36,15 @@ class MovedAddressesTest {
       Plans.service("proxy", new ServiceType.Systemd("haproxy"));
   private static final Service PROXY = everywhere(EXCLUSIVE);
   private static final Plan PLAN = Plans.of("1", IP, PROXY);
+  private static final SelfFencing SELF_FENCING =
+      new SelfFencing(Duration.ofSeconds(2), SelfFencing.Action.STOP);
+  private static final Service EXTERNAL =
+      Plans.service(
+          "db",
+          new ServiceType.External(),
+          Plans.monitor(Monitor.Check.Tcp.connectOnly("127.0.0.1", 5432)));
   private static final Plan FENCED =
-      PLAN.withSelfFencing(new SelfFencing(Duration.ofSeconds(2), SelfFencing.Action.STOP));
+      Plans.of("1", IP, PROXY, EXTERNAL).withSelfFencing(SELF_FENCING);
   private static final Duration A_WHILE = Duration.ofSeconds(3);
 
   private long revision = 100;
@@ -78,6 +86,24 @@ class MovedAddressesTest {
 
     assertFalse(lingers(world));
     assertEquals(List.of(Duration.ZERO), endings(world));
+  }
+
+  @Test
+  void selfFencingDoesNotHurryTheAddressOfAProxy() {
+    assertTrue(lingers(moved(PLAN.withSelfFencing(SELF_FENCING))));
+  }
+
+  @Test
+  void aProxyKeepsItsAddressWithoutALeaseWhileTheStoreIsAway() {
+    LoopHarness world = LoopHarness.active(PLAN.withSelfFencing(SELF_FENCING));
+
+    world.storeAway = true;
+    world.run(Duration.ofSeconds(20));
+
+    assertTrue(world.service("ip").runs);
+    assertEquals(
+        List.of(new Action.RenewLease(IP.interfaceService().orElseThrow(), Nanos.NEVER)),
+        world.actions(Action.RenewLease.class));
   }
 
   @Test

@@ -126,6 +126,18 @@ public record ClusterSpec(
     return Optional.empty();
   }
 
+  /**
+   * Returns whether {@linkplain GroupSpec#needsFencing fencing and self-fencing apply} to a group.
+   */
+  public boolean needsFencing(GroupSpec group) {
+    return group.needsFencing(probes);
+  }
+
+  /** Returns whether the spec has fencing or self-fencing. */
+  public boolean preventsSplitBrain() {
+    return fence != Fencing.NONE || selfFencing.action() != SelfFencing.Action.IGNORE;
+  }
+
   public Optional<NodeSpec> node(String name) {
     for (NodeSpec node : nodes) {
       if (node.name().equals(name)) {

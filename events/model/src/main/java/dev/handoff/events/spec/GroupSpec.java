@@ -77,9 +77,26 @@ public record GroupSpec(
    * @param probes all probes of the cluster
    */
   public boolean checksBackups(BeatSpec beat, List<Probe> probes) {
-    return outside != null
-        && beat.link() != null
-        && probes.stream()
+    return outside != null && beat.link() != null && canAnyNodeServe(probes);
+  }
+
+  /**
+   * Returns whether fencing and self-fencing apply to the group. They do not if any node can serve
+   * it, as with a proxy that runs everywhere. A second copy of its address does no harm, because
+   * the cloud delivers to only one node. External and unmanaged services do need the protection.
+   *
+   * @param probes all probes of the cluster
+   */
+  public boolean needsFencing(List<Probe> probes) {
+    return !canAnyNodeServe(probes) && !exclusiveServices().isEmpty();
+  }
+
+  /**
+   * Returns whether a node needs nothing but the addresses to serve the group, because all services
+   * run everywhere and the group follows no primary.
+   */
+  private boolean canAnyNodeServe(List<Probe> probes) {
+    return probes.stream()
             .noneMatch(p -> p instanceof Probe.Primary primary && primary.group().equals(name))
         && resources.stream()
             .noneMatch(

@@ -192,14 +192,14 @@ public final class Holders {
     if (state == STOPPING && hasTimeLeftToStop(context, assignment, node, holder)) {
       return STOPPING;
     }
-    // If the spec has neither fencing nor self-fencing, continue even if the node has not stopped.
-    // That configuration prefers the risk of running twice to waiting for an operator.
+    // Without fencing and self-fencing, continue even if the node has not stopped. That
+    // configuration prefers the risk of running twice to waiting for an operator.
     boolean mayRunTwice =
-        !isSelfFencingEnabled(context.cluster()) && context.cluster().fence() == Fencing.NONE;
+        !context.cluster().preventsSplitBrain() || isExemptFromFencing(context, node);
     if (state != STOPPED && !mayRunTwice) {
       return UNCLEAN;
     }
-    if (!context.group().exclusiveServices().isEmpty()
+    if (context.cluster().needsFencing(context.group())
         && isLeaseExpiryReportOverdue(
             context.record(), node, context.livenessOf(node), context.now())) {
       return UNCLEAN;
@@ -293,7 +293,25 @@ public final class Holders {
     boolean awaitsFence =
         verdict.isOnlyReportedLostByPeers() && context.cluster().fence() != Fencing.NONE;
     return (verdict.mayStillHoldLease() || awaitsFence)
-        && !context.group().exclusiveServices().isEmpty();
+        && context.cluster().needsFencing(context.group());
+  }
+
+  /** Returns whether nothing that the node may run for this group needs fencing or self-fencing. */
+  private static boolean isExemptFromFencing(HandoverContext context, String node) {
+    return !context.cluster().needsFencing(context.group()) && !runsDroppedService(context, node);
+  }
+
+  /**
+   * Returns whether the node has reported a service that is no longer in the spec. If a spec drops
+   * the group's last service during a move, the address must still not move until that service has
+   * stopped.
+   */
+  private static boolean runsDroppedService(HandoverContext context, String node) {
+    return context
+        .livenessOf(node)
+        .lastBeat()
+        .filter(beat -> beat.reportsUnknownService(context.cluster()))
+        .isPresent();
   }
 
   /**
@@ -303,13 +321,7 @@ public final class Holders {
   private static StopStatus stopStatusIgnoringDeadline(
       HandoverContext context, String node, Holder holder) {
     LivenessVerdict verdict = context.livenessOf(node);
-    // Also wait for services that are no longer in the spec. If a spec drops the group's last
-    // service during a move, the address must still not move until that service has stopped.
-    boolean runsDropped =
-        verdict
-            .lastBeat()
-            .filter(beat -> beat.reportsUnknownService(context.cluster()))
-            .isPresent();
+    boolean runsDropped = runsDroppedService(context, node);
     if (context.group().exclusiveServices().isEmpty() && !runsDropped) {
       // Treat the node as stopped, because it has no exclusive service to stop, and the cloud lets
       // an address point to only one node.
@@ -327,6 +339,7 @@ public final class Holders {
     return switch (verdict) {
       case LivenessVerdict.Alive _, LivenessVerdict.Suspect _ ->
           stopStatusOfReachableNode(context, last.orElseThrow(), holder);
+      case LivenessVerdict.Unreachable _ when isExemptFromFencing(context, node) -> STOPPED;
       // If only peers report the node as lost, let the addresses move, but do not power it off
       // until it has had time to send a heartbeat. Any process on a peer could falsely report a
       // healthy node as lost.

@@ -426,7 +426,7 @@ public record ClusterRecord(
   public List<DeniedCall> deniedCalls(GroupSpec group, String target) {
     String owner = group(group.name()).owner();
     return observations.deniedCalls().stream()
-        .filter(call -> call.isNeededForFailover(group, owner, target))
+        .filter(call -> call.isNeededForFailover(spec, group, owner, target))
         .toList();
   }
 

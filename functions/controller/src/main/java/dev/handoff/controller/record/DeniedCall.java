@@ -1,5 +1,6 @@
 package dev.handoff.controller.record;
 
+import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.GroupSpec;
 import org.jspecify.annotations.Nullable;
 
@@ -16,9 +17,10 @@ import org.jspecify.annotations.Nullable;
  */
 public record DeniedCall(@Nullable String address, @Nullable String node, String detail) {
 
-  boolean isNeededForFailover(GroupSpec group, @Nullable String owner, String target) {
+  boolean isNeededForFailover(
+      ClusterSpec spec, GroupSpec group, @Nullable String owner, String target) {
     return address == null
-        ? owner != null && owner.equals(node) && !group.exclusiveServices().isEmpty()
+        ? owner != null && owner.equals(node) && spec.needsFencing(group)
         : group.resource(address).isPresent() && (node == null || node.equals(target));
   }
 }

@@ -164,7 +164,7 @@ public record OwnerWaits(
         && !assignment.isOnProbation()
         && !Eligibility.isExcludedBySpecOrOperator(record, group, owner)
         && !hasAnnouncedItsEnd(group, owner)
-        && !isBeingFenced(owner);
+        && !(record.spec().needsFencing(group) && isBeingFenced(owner));
   }
 
   /**

@@ -103,6 +103,7 @@ record NodeService(
 
   private boolean isSubjectToSelfFencing() {
     return record.spec().selfFencing().action() != SelfFencing.Action.IGNORE
+        && record.spec().needsFencing(group)
         && !record.maintenance()
         && !reportsGroupProgress(Progress.STOP_FAILED)
         && !reportsGroupProgress(Progress.UNMANAGED)

@@ -22,7 +22,7 @@ import java.util.Map;
  * was <em>sent</em>, because the controller may have seen nothing newer.
  *
  * <p>Addresses are permanent if the timeout is too short for a lease, self-fencing is ignored, the
- * node no longer belongs to a cluster, or the group is unmanaged.
+ * node no longer belongs to a cluster, or the group is unmanaged or needs no fencing.
  */
 public final class AddressLeases {
 
@@ -92,7 +92,7 @@ public final class AddressLeases {
     for (LeasedAddress address : addresses) {
       if (!address.machine().isRunning()) {
         expiries.remove(address.name());
-      } else if (!selfFencing.isEnabled()
+      } else if (!selfFencing.protects(address.group().spec().name())
           || leaseLengthNanos == Nanos.NEVER
           || !isManaged(address)) {
         setExpiry(address, Nanos.NEVER, out);

@@ -278,7 +278,7 @@ public final class SelfFencingGuard {
    */
   private boolean needsReboot() {
     return hasReachedStoreSinceBoot()
-        && registry.exclusiveServices().stream().anyMatch(m -> m.isInspected() && !m.isDown());
+        && registry.selfFencedServices().stream().anyMatch(m -> m.isInspected() && !m.isDown());
   }
 
   private boolean hasReachedStoreSinceBoot() {
@@ -346,7 +346,7 @@ public final class SelfFencingGuard {
       // store has acknowledged a heartbeat with that plan. Until then, the controller still relies
       // on the lease's expiry to stop the service.
       boolean isCoveredByLease =
-          registry.exclusiveServices().contains(machine)
+          registry.selfFencedServices().contains(machine)
               || (isInSavedLease && !lease.isPlanReported());
       if (isCoveredByLease && (machine.isInspected() ? !machine.isDown() : isInSavedLease)) {
         found.add(machine);
@@ -384,7 +384,15 @@ public final class SelfFencingGuard {
   }
 
   public boolean mustKeepStopped(String group) {
-    return heldGroupEpochs.containsKey(group) && !groupsLeftRunning.contains(group);
+    return isHeld(group) && !groupsLeftRunning.contains(group);
+  }
+
+  /**
+   * Returns whether a group awaits the controller's confirmation. An exempt group does not, but its
+   * epoch is kept too, in case the next plan gives it an exclusive service.
+   */
+  private boolean isHeld(String group) {
+    return heldGroupEpochs.containsKey(group) && !registry.isExemptFromSelfFencing(group);
   }
 
   /**
@@ -392,7 +400,7 @@ public final class SelfFencingGuard {
    * controller confirms that this node owns it.
    */
   public boolean mustLeaveUnchanged(String group) {
-    return heldGroupEpochs.containsKey(group) && groupsLeftRunning.contains(group);
+    return isHeld(group) && groupsLeftRunning.contains(group);
   }
 
   /**
@@ -406,8 +414,12 @@ public final class SelfFencingGuard {
     return selfFenced ? lease.endNanos() : lease.stopAtNanos();
   }
 
-  /** Returns whether self-fencing is enabled. */
-  public boolean isEnabled() {
+  /** Returns whether self-fencing is enabled, and stops this group. */
+  public boolean protects(String group) {
+    return isEnabled() && !registry.isExemptFromSelfFencing(group);
+  }
+
+  private boolean isEnabled() {
     return !suspended && lease.action() != SelfFencing.Action.IGNORE;
   }
 

@@ -132,14 +132,15 @@ public final class MovedAddresses {
    *
    * <ul>
    *   <li>The group has an exclusive program, which has stopped by then and could not answer.
-   *   <li>Self-fencing is enabled, which guarantees that no two nodes have the address.
+   *   <li>Self-fencing protects the group, which guarantees that no two nodes have the address.
    *   <li>The group follows a database's primary, and the previous primary must not accept another
    *       write.
    * </ul>
    */
   private static boolean mayKeepAddressesAfterMove(GroupSpec group, Plan plan) {
     return !group.hasExclusiveProgram()
-        && plan.selfFencing().action() == SelfFencing.Action.IGNORE
+        && (plan.selfFencing().action() == SelfFencing.Action.IGNORE
+            || !group.needsFencing(plan.probes()))
         && plan.probes().stream()
             .noneMatch(
                 p -> p instanceof Probe.Primary primary && primary.group().equals(group.name()));

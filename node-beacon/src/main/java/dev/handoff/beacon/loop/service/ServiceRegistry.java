@@ -52,7 +52,10 @@ public final class ServiceRegistry {
   private final List<ServiceMachine> allServices = new ArrayList<>();
 
   /** The services that this node must stop when it is cut off. */
-  private final List<ServiceMachine> exclusiveServices = new ArrayList<>();
+  private final List<ServiceMachine> selfFencedServices = new ArrayList<>();
+
+  /** The names of the plan's groups that self-fencing leaves alone. */
+  private Set<String> exemptGroups = Set.of();
 
   /**
    * The failure records since the machine booted, by service. They include services that were
@@ -78,6 +81,11 @@ public final class ServiceRegistry {
         Stream.concat(groups.stream(), groupsOfRemovedServices.stream()).toList();
     machines = new LinkedHashMap<>();
     groups.clear();
+    exemptGroups =
+        plan.groups().stream()
+            .filter(group -> !group.needsFencing(plan.probes()))
+            .map(GroupSpec::name)
+            .collect(Collectors.toSet());
     plan.groups().forEach(spec -> groups.add(buildGroup(spec, unclaimedMachines, nowNanos, out)));
     groups.forEach(group -> group.updateGroupsSharingServices(groups));
     Stream.concat(machines.values().stream(), unclaimedMachines.values().stream())
@@ -95,7 +103,7 @@ public final class ServiceRegistry {
 
   /**
    * Stores the groups of removed services that still have to stop, and rebuilds {@link
-   * #allServices} and {@link #exclusiveServices}.
+   * #allServices} and {@link #selfFencedServices}.
    */
   private void rebuildServiceLists(List<Group> groupsStillToStop) {
     groupsOfRemovedServices = groupsStillToStop;
@@ -111,9 +119,11 @@ public final class ServiceRegistry {
         .flatMap(group -> group.members().stream())
         .distinct()
         .forEach(allServices::add);
-    exclusiveServices.clear();
-    Stream.concat(groups.stream(), groupsOfRemovedServices.stream())
-        .forEach(group -> exclusiveServices.addAll(group.managedExclusiveServices()));
+    selfFencedServices.clear();
+    Stream.concat(
+            groups.stream().filter(group -> !isExemptFromSelfFencing(group.spec().name())),
+            groupsOfRemovedServices.stream())
+        .forEach(group -> selfFencedServices.addAll(group.managedExclusiveServices()));
   }
 
   /**
@@ -182,11 +192,16 @@ public final class ServiceRegistry {
   }
 
   /**
-   * Returns the managed exclusive services, including those that were removed from the plan but
-   * have not stopped yet.
+   * Returns the services that self-fencing stops, including those that were removed from the plan
+   * but have not stopped yet.
    */
-  public List<ServiceMachine> exclusiveServices() {
-    return exclusiveServices;
+  public List<ServiceMachine> selfFencedServices() {
+    return selfFencedServices;
+  }
+
+  /** Returns whether a group does not {@linkplain GroupSpec#needsFencing need} self-fencing. */
+  public boolean isExemptFromSelfFencing(String group) {
+    return exemptGroups.contains(group);
   }
 
   /**

@@ -27,7 +27,10 @@ public enum FaultModel {
   SINGLE_FAULTS,
   /** The owner fails and no node can take over. The store, the functions and the topic work. */
   NO_TAKEOVER,
-  /** With self-fencing, any honest faults. Those that keep a node from stopping need a fence. */
+  /**
+   * With self-fencing or fencing, any honest faults. Those that keep a node from stopping need a
+   * fence.
+   */
   SELF_FENCING,
   /** Any honest faults, which all end. No operator helps. */
   PASSING_FAULTS,

@@ -12,7 +12,7 @@ public enum SettingsKind {
   FOLLOWS(50, "two or three nodes whose address follows a primary"),
   GROUPS(30, "two or three nodes with six groups that share a proxy"),
   INIT(220, "two nodes as init writes them, with a link"),
-  SELF_FENCING(200, "two nodes with default beats and self-fencing"),
+  SELF_FENCING(200, "two nodes with default beats, and self-fencing, fencing or both"),
   VARIED(200, "one to five nodes, any settings, beats of 0.5 to 5 s"),
   SLOW(39, "the same with beats of 10 to 60 s"),
   CALM(1, "days with beats of 60 s and hours between faults");
@@ -62,7 +62,13 @@ public enum SettingsKind {
 
   /** Returns the name on the command line and in the summary of a run. */
   public String key() {
-    return name().toLowerCase(Locale.ROOT);
+    return name().toLowerCase(Locale.ROOT).replace('_', '-');
+  }
+
+  /** Returns the {@link #key}, which lets the command line accept it. */
+  @Override
+  public String toString() {
+    return key();
   }
 
   public String describe() {

@@ -46,6 +46,8 @@ final class UsualSpecs {
                 timeout.toMillis(),
                 random.chance(0.15) ? "reboot" : "stop",
                 random.chance(0.4) ? "fence: stop" : "");
+    // Init and the import write fencing alone.
+    String protection = random.fork("only fencing").chance(0.3) ? "fence: stop" : selfFencing;
     String yaml =
         """
         cluster: %s
@@ -61,7 +63,7 @@ final class UsualSpecs {
                 cluster,
                 parts.topic(),
                 service(settings, random),
-                settings == SettingsKind.SELF_FENCING ? selfFencing : "");
+                settings == SettingsKind.SELF_FENCING ? protection : "");
     SpecResult result = SpecReader.read("the usual spec", yaml);
     if (!(result instanceof SpecResult.Valid valid)) {
       throw new IllegalStateException(result + " for\n" + yaml);

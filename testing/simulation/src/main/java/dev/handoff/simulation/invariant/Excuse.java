@@ -27,8 +27,8 @@ public enum Excuse {
   LOST_TRACK("never-twice"),
   /** Handoff does not manage one of the two running copies of a service. */
   UNMANAGED("never-twice"),
-  /** The controller moved the group off a lost node before self-fencing was turned on. */
-  BEFORE_SELF_FENCING("never-twice"),
+  /** The controller moved the group off a lost node before the spec had any protection. */
+  BEFORE_PROTECTION("never-twice"),
   /** The group stays down because another node cannot prove that it has stopped the group. */
   MAY_RUN_ELSEWHERE("served-during-faults"),
   /** A setting or constraint in the spec keeps the group down. */

@@ -7,9 +7,8 @@ import dev.handoff.events.OperatorCommand;
 import dev.handoff.events.spec.Address;
 import dev.handoff.events.spec.BeatSpec;
 import dev.handoff.events.spec.ClusterSpec;
-import dev.handoff.events.spec.Fencing;
 import dev.handoff.events.spec.NodeSpec;
-import dev.handoff.events.spec.SelfFencing;
+import dev.handoff.events.spec.ServiceType;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.HashMap;
@@ -77,6 +76,7 @@ public final class GroundTruth {
   private long recordChangedAtNanos;
   private long plansChangedAtNanos = Long.MIN_VALUE / 2;
   private boolean hasPromisedNoSplitBrain;
+  private final Set<ServiceType> addressesExemptFromFencing = new HashSet<>();
   private BeatSpec slowestBeatSettings;
   private Duration longestStopTime = Duration.ZERO;
 
@@ -301,8 +301,11 @@ public final class GroundTruth {
   private void applySpecChange(ClusterSpec next, long atNanos) {
     specChangeTimesNanos.add(atNanos);
     beatSettingsHistory.add(next.beat(), atNanos);
-    hasPromisedNoSplitBrain |=
-        next.selfFencing().action() != SelfFencing.Action.IGNORE || next.fence() != Fencing.NONE;
+    hasPromisedNoSplitBrain |= next.preventsSplitBrain();
+    next.groups().stream()
+        .filter(group -> !next.needsFencing(group))
+        .flatMap(group -> group.exclusiveServices().stream())
+        .forEach(address -> addressesExemptFromFencing.add(address.kind()));
     BeatSpec beat = next.beat();
     slowestBeatSettings =
         new BeatSpec(
@@ -328,6 +331,11 @@ public final class GroundTruth {
    */
   boolean hasPromisedNoSplitBrain() {
     return hasPromisedNoSplitBrain;
+  }
+
+  /** Returns whether any spec so far has had this address in a group that needs no fencing. */
+  boolean hasBeenExemptFromFencing(ServiceType.InterfaceAddress address) {
+    return addressesExemptFromFencing.contains(address);
   }
 
   /** Returns the longest time that any group of any spec so far may need to stop. */
@@ -400,11 +408,10 @@ public final class GroundTruth {
   /**
    * Marks the nodes that the controller has stopped waiting for, although they may still run
    * services. That happens if an operator removes an offline node from the spec, or if a spec
-   * without self-fencing lets groups leave a node that has not confirmed its stop. {@link
+   * without any protection lets groups leave a node that has not confirmed its stop. {@link
    * NeverTwice} excuses a second copy of a service on a marked node.
    */
   private void markNodesWithUnconfirmedStop(Ledger before, Ledger after, long atNanos) {
-    boolean selfFences = after.spec().selfFencing().action() != SelfFencing.Action.IGNORE;
     nodes.forEach((name, node) -> {
       if (after.spec().node(name).isEmpty()) {
         // Only a removal by an operator is an excuse. The controller removes pool members by
@@ -418,8 +425,8 @@ public final class GroundTruth {
           && node.runningExclusiveServices()
               .allMatch(service -> ownsGroupOfService(after, name, service))) {
         node.clearStopUnconfirmed();
-      } else if (!selfFences) {
-        node.markStopUnconfirmed(Excuse.BEFORE_SELF_FENCING, atNanos);
+      } else if (!after.spec().preventsSplitBrain()) {
+        node.markStopUnconfirmed(Excuse.BEFORE_PROTECTION, atNanos);
       }
     });
   }

@@ -2,7 +2,6 @@ package dev.handoff.simulation.invariant;
 
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.Fencing;
-import dev.handoff.events.spec.SelfFencing;
 import dev.handoff.events.spec.Service;
 import dev.handoff.events.spec.ServiceType;
 import java.time.Duration;
@@ -13,8 +12,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks invariant 4, which backs the promise "Once: no split brain": with self-fencing, no
- * exclusive service runs on two nodes at the same time. The checker looks at what really runs on
+ * Checks invariant 4, which backs the promise "Once: no split brain": with fencing or self-fencing,
+ * no exclusive service runs on two nodes at the same time. The checker looks at what really runs on
  * the machines. Two copies count as the same service if they have the same name or run the same
  * program, so a rename cannot hide a second copy.
  *
@@ -24,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  *   <li>The old node was unable to stop its copy, and the spec has no fencing to power it off:
  *       {@link Excuse#PAUSED_MACHINE}, {@link Excuse#UNKILLABLE} and {@link Excuse#STOP_SCRIPT}.
  *   <li>The controller could not know of the first copy, or stopped waiting for it under an earlier
- *       spec: {@link Excuse#LOST_TRACK} and {@link Excuse#BEFORE_SELF_FENCING}.
+ *       spec: {@link Excuse#LOST_TRACK} and {@link Excuse#BEFORE_PROTECTION}.
  *   <li>Handoff does not manage one of the copies: {@link Excuse#UNMANAGED}.
  * </ul>
  *
@@ -72,7 +71,7 @@ final class NeverTwice implements Invariant {
   @Override
   public void observe(Fact fact, GroundTruth truth, Violations violations) {
     OperatorIntent intent = truth.intent();
-    if (intent == null || !usesSelfFencing(intent.spec())) {
+    if (intent == null || !intent.spec().preventsSplitBrain()) {
       temporarilyExcusedOverlaps.clear();
       return;
     }
@@ -88,7 +87,8 @@ final class NeverTwice implements Invariant {
     }
     if (fact instanceof Fact.ServiceChanged changed
         && changed.running()
-        && truth.node(changed.node()).isExclusive(changed.service())) {
+        && truth.node(changed.node()).isExclusive(changed.service())
+        && !isAddressWithoutFencing(truth, changed)) {
       ServiceCopy second = new ServiceCopy(changed.node(), changed.service());
       for (String other : truth.machines()) {
         truth
@@ -99,6 +99,20 @@ final class NeverTwice implements Invariant {
             .ifPresent(overlap -> checkNewOverlap(overlap, spec, truth, violations));
       }
     }
+  }
+
+  /**
+   * Returns whether the service is an address of a group that needs no fencing. The old owner may
+   * keep such an address on its interface, where it gets no traffic.
+   */
+  private static boolean isAddressWithoutFencing(GroundTruth truth, Fact.ServiceChanged changed) {
+    return truth
+        .node(changed.node())
+        .definition(changed.service())
+        .filter(service ->
+            service.kind() instanceof ServiceType.InterfaceAddress address
+                && truth.hasBeenExemptFromFencing(address))
+        .isPresent();
   }
 
   /** Reports a violation for a second copy that has just started, unless an excuse applies. */
@@ -265,9 +279,5 @@ final class NeverTwice implements Invariant {
     return node.isStartedFromOutside(service)
         || node.wasDroppedFromPlan(service)
         || (blocked && node.hasRunOnTwoNodesWithExcuse(service));
-  }
-
-  private static boolean usesSelfFencing(ClusterSpec spec) {
-    return spec.selfFencing().action() != SelfFencing.Action.IGNORE;
   }
 }

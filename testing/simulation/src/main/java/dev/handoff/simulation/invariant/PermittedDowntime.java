@@ -71,7 +71,9 @@ final class PermittedDowntime {
   static boolean mayRunElsewhere(
       GroupSpec group, String availableNode, GroundTruth truth, long nowNanos) {
     ClusterSpec spec = currentSpec(truth);
-    if (spec.fence() != Fencing.NONE || !truth.hasPromisedNoSplitBrain()) {
+    if (spec.fence() != Fencing.NONE
+        || !truth.hasPromisedNoSplitBrain()
+        || !spec.needsFencing(group)) {
       return false;
     }
     boolean selfFences = spec.selfFencing().action() != SelfFencing.Action.IGNORE;

@@ -260,7 +260,8 @@ public final class NodeFaultInjector {
       return;
     }
     Service service = all.get(fault.choose(all.size()));
-    SimulatedService state = machine.host().service(service.name());
+    SimulatedService state = machine.host().service(service);
+    String name = NodeGroundTruth.nameOnMachine(service);
     switch (fault.kind()) {
       case SERVICE_CRASH -> {
         if (step > 0) {
@@ -294,7 +295,7 @@ public final class NodeFaultInjector {
         }
       }
       case SERVICE_AILS, SHARED_DEPENDENCY -> {
-        machine.truth().recordServiceFailure(service.name());
+        machine.truth().recordServiceFailure(name);
         state.dependencyLost += step;
       }
       case FAILING_MONITORS -> {
@@ -306,7 +307,7 @@ public final class NodeFaultInjector {
       case START_FAILS -> state.startFails += step;
       case START_HANGS -> state.startHangs += step;
       case START_SLOW -> {
-        machine.truth().recordServiceFailure(service.name());
+        machine.truth().recordServiceFailure(name);
         countSlowness(state.slowStarts, fault, step);
       }
       case STOP_SLOW -> countSlowness(state.slowStops, fault, step);
@@ -314,7 +315,7 @@ public final class NodeFaultInjector {
       case STOP_FAILS -> {
         state.stopFails += step;
         machine.host().deliverKill(state);
-        machine.truth().setUnkillable(service.name(), state.stopFails > 0, queue.nowNanos());
+        machine.truth().setUnkillable(name, state.stopFails > 0, queue.nowNanos());
       }
       case NO_PROCESSES -> {
         machine.host().processesRefused += step;

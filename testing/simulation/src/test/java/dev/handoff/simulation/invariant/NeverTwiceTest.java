@@ -35,6 +35,18 @@ class NeverTwiceTest {
   }
 
   @Test
+  void fencingAloneIsCheckedToo() {
+    var fenced = CheckedCluster.serving(new NeverTwice(), "fence: stop");
+    fenced.truth.node("node-a").setRunning("httpd", true);
+    fenced.truth.node("node-a").machinePaused().set(true, 0);
+    fenced.truth.node("node-b").setRunning("httpd", true);
+
+    fenced.see(new Fact.ServiceChanged("shop", "node-b", "httpd", true));
+
+    assertEquals(TWICE, fenced.broken());
+  }
+
+  @Test
   void startAfterTheOtherInstanceStoppedIsAccepted() {
     former.setRunning("httpd", true);
     former.setRunning("httpd", false);
