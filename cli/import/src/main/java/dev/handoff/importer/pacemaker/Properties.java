@@ -32,12 +32,10 @@ final class Properties {
           Map.entry("shutdown-lock", "a group leaves a node that shuts down"),
           Map.entry("enable-acl", "access is controlled by the cloud's permissions"));
 
-  private final Conversion conversion;
   private final Remarks remarks;
   private final ConsumableSettings remaining;
 
   Properties(Conversion conversion) {
-    this.conversion = conversion;
     this.remarks = conversion.remarks();
     this.remaining =
         new ConsumableSettings("property", conversion.configuration().defaults().properties());
