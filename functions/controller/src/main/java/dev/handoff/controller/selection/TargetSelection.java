@@ -196,7 +196,9 @@ public final class TargetSelection {
     if (record.node(node).standby()) {
       return Optional.of(new Cause.NodeStandby(node));
     }
-    if ((record.node(node).staysSelfFenced() && !group.controlledServices().isEmpty())
+    if ((record.node(node).staysSelfFenced()
+            && record.spec().needsFencing(group)
+            && !group.controlledServices().isEmpty())
         || SelfFencedOwners.isBackFromSelfFencing(record, group, liveness)) {
       return Optional.of(new Cause.NodeSelfFenced(node));
     }

@@ -2,8 +2,11 @@ package dev.handoff.simulation.chaos;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.handoff.events.Cause;
+import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.OperatorCommand;
 import dev.handoff.simulation.fault.FaultKind;
 import dev.handoff.simulation.invariant.Fact;
@@ -40,6 +43,7 @@ class ProxyBesideDatabaseTest extends ScriptedCluster {
   private static final String LINK = "link: {}\n";
   private static final String SELF_FENCING = "self-fencing: {do: stop}\n";
   private static final String FENCING = "fence: stop\n";
+  private static final int PROXY = 1;
   private static final int DATABASE = 2;
 
   private boolean poweredOff;
@@ -77,6 +81,23 @@ class ProxyBesideDatabaseTest extends ScriptedCluster {
 
     assertEquals(List.of("b"), running("postgresql"));
     assertEquals(List.of("a"), running("ip"));
+  }
+
+  @Test
+  void selfFencingIsNotBlamedIfTheProxyFailsOnSuchAnOwner() {
+    serve(
+        SPEC.replace("runs: everywhere", "runs: everywhere, migration-threshold: 1")
+            + SELF_FENCING);
+    fault("a", FaultKind.REPLIES_LOST);
+
+    begin("a", FaultKind.SERVICE_CRASH, PROXY);
+    pass(Duration.ofMinutes(2));
+
+    var moves =
+        events(ClusterEvent.OwnerChanged.class).stream()
+            .filter(move -> move.group().equals("web"))
+            .toList();
+    assertInstanceOf(Cause.ServiceFailed.class, moves.getLast().cause());
   }
 
   @Test
