@@ -2,6 +2,7 @@ package dev.handoff.controller.change;
 
 import dev.handoff.controller.liveness.ClusterLiveness;
 import dev.handoff.controller.record.ClusterRecord;
+import dev.handoff.controller.record.PlanVersions;
 import dev.handoff.events.ResourceReport;
 import dev.handoff.events.ResourceReport.State;
 import dev.handoff.events.spec.ClusterSpec;
@@ -53,7 +54,7 @@ final class DeferredRestarts {
     for (Service service : group.services()) {
       if (mayRun(service, node) && !isHeld(next, service, node)) {
         Service edited =
-            isHeld(before.spec(), service, node) && !runsAsSpecified(service, node)
+            isHeld(before.spec(), service, node) && mayHaveWaitingEdit(service, node)
                 ? service
                 : findEditedDependency(service, restarts);
         if (edited != null) {
@@ -95,6 +96,11 @@ final class DeferredRestarts {
 
   private boolean mayBeUp(Service service, String node) {
     return findReport(service, node).filter(report -> report.state() == State.STOPPED).isEmpty();
+  }
+
+  private boolean mayHaveWaitingEdit(Service service, String node) {
+    return !PlanVersions.isAddedByCurrentSpec(before, service.name())
+        && !runsAsSpecified(service, node);
   }
 
   /** Returns whether a node has shown that it runs the definition of the current spec. */

@@ -88,6 +88,11 @@ public final class PlanVersions {
         : version.equals(Plan.RELEASED);
   }
 
+  /** Returns whether the current spec added a service, so that no plan has defined it otherwise. */
+  public static boolean isAddedByCurrentSpec(ClusterRecord record, String service) {
+    return specNumberThatAddedService(record, service) == record.specNumber();
+  }
+
   private static long specNumberThatAddedService(ClusterRecord record, String service) {
     return record.entered().getOrDefault(service, 0L);
   }

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.handoff.controller.operation.ApplyPreview;
 import dev.handoff.events.spec.ClusterSpec;
+import dev.handoff.simulation.fault.FaultKind;
 import dev.handoff.simulation.invariant.Fact;
 import dev.handoff.simulation.node.Machine;
 import java.time.Duration;
@@ -231,6 +232,23 @@ class ApplyPreviewTest extends ScriptedCluster {
     applyAndSettle(edited);
 
     assertEquals(List.of(), preview(edited.replace("interval: 2s", "interval: 3s")).effects());
+  }
+
+  @Test
+  void asksAboutAServiceThatCannotBeCheckedOnlyIfItMayHaveBeenEdited() {
+    String unmanaged = SPEC.replace("  web:\n", "  web:\n    managed: false\n");
+    ClusterSpec first = boot(unmanaged);
+    Machine owner = Objects.requireNonNull(machines.get("a"));
+    first.group("web").orElseThrow().services().forEach(owner::runsAlready);
+    apply(first);
+    begin("a", FaultKind.CHECK_UNKNOWN, 1);
+    pass(Duration.ofMinutes(2));
+
+    assertFalse(preview(SPEC).interrupts());
+
+    applyAndSettle(unmanaged.replace("interval: 2s", "interval: 3s"));
+
+    assertTrue(preview(SPEC).interrupts());
   }
 
   @Test
