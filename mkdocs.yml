@@ -76,6 +76,7 @@ nav:
       - nginx: recipes/nginx.md
       - Unbound: recipes/unbound.md
       - PostgreSQL with Patroni: recipes/patroni.md
+      - PostgreSQL on a shared disk: recipes/shared-disk.md
       - Redis with Sentinel: recipes/redis.md
       - Postfix relay: recipes/postfix.md
       - NAT gateway: recipes/nat.md

@@ -62,6 +62,11 @@ final class SpecsMatchInitTest {
           new Shown("nat/cluster.yaml", "nat-gateway", ""),
           new Shown("wireguard/cluster.yaml", TUNNEL + "wg-quick@wg0 --port 51820", ""),
           new Shown("strongswan/cluster.yaml", TUNNEL + "strongswan --port 4500", ""),
+          // The recipe has a mount beside the server, which init does not write.
+          new Shown(
+              "shared-disk/cluster.yaml",
+              PRIVATE_IP + "postgresql@17-main --elected-by none",
+              "backup-check monitor order runs start-timeout stop-timeout thresholds type"),
           // The recipe is a relay. Another Postfix may be writing to mailboxes when it is killed.
           new Shown("postfix/cluster.yaml", PRIVATE_IP + "postfix", "order stop-timeout"),
           // The recipe shows a server that runs only on the owner, and brings its own nginx.conf.

@@ -1,9 +1,5 @@
 package dev.handoff.recipes;
 
-import dev.handoff.testbed.Namespace;
-import java.nio.file.Path;
-import java.util.List;
-
 /**
  * A short request, as a line for the shell. It exits with 0 if the server at {@code $0} answers.
  */
@@ -30,16 +26,5 @@ enum Protocol {
 
   Protocol(String request) {
     this.request = request;
-  }
-
-  /**
-   * Returns the command line of one request.
-   *
-   * @param disk whose programs the client uses; {@code /} for those of this machine
-   */
-  List<String> command(Namespace client, Path disk, String server) {
-    return disk.getParent() == null
-        ? client.command("sh", "-c", request, server)
-        : client.command("chroot", disk.toString(), "sh", "-c", request, server);
   }
 }

@@ -200,6 +200,33 @@ enum Recipe {
       return Optional.of(Database.Kind.REDIS);
     }
   },
+  /** {@link SharedDiskCase} has its further events, and judges them by the disk and the rows. */
+  SHARED_DISK("shared-disk/cluster.yaml", "postgresql@*", Host.CLIENTS, "10.0.1.50") {
+    @Override
+    Protocol protocol() {
+      return Protocol.SQL_WRITE;
+    }
+
+    @Override
+    List<Event> events() {
+      return List.of(Event.POWER_LOSS, Event.REBOOT, Event.MOVE);
+    }
+
+    @Override
+    String packagesOfTheBed() {
+      return "haproxy";
+    }
+
+    @Override
+    Map<String, String> prepare(TestBed bed, RecipeFiles files)
+        throws IOException, InterruptedException {
+      bed.attachSharedDisk("/dev/disk/by-id/nvme-Amazon_Elastic_Block_Store_vol0aaa");
+      for (VirtualMachine node : bed.nodes()) {
+        new RecipeFiles(HAPROXY, files.build(), files.suite()).setUp(node, Map.of());
+      }
+      return Map.of();
+    }
+  },
   /** Debian 12 has the server in another unit than Debian 13. */
   POSTFIX(
       "postfix/cluster.yaml",

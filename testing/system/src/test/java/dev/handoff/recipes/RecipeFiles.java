@@ -62,7 +62,10 @@ record RecipeFiles(Recipe recipe, Build build, String suite) {
       return ImportedPair.of(build).spec();
     }
     String text = Files.readString(specFile());
-    return suite.equals(DEBIAN_12) ? text.replace("unit: postfix\n", "unit: postfix@-\n") : text;
+    return suite.equals(DEBIAN_12)
+        ? text.replace("unit: postfix\n", "unit: postfix@-\n")
+            .replace("unit: postgresql@17-", "unit: postgresql@15-")
+        : text;
   }
 
   ClusterSpec spec() throws IOException {

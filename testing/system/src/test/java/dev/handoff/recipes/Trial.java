@@ -14,7 +14,6 @@ import dev.handoff.testbed.TestBed;
 import dev.handoff.testbed.VirtualMachine;
 import dev.handoff.testing.Program;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -159,11 +158,20 @@ final class Trial {
     return bed.vpc().of(recipe.client);
   }
 
-  /** Returns the command line of one short request. A database's client is on the third machine. */
+  /** Returns the command line of one short request. */
   List<String> request(String server) {
-    return recipe
-        .protocol()
-        .command(clients(), third == null ? Path.of("/") : third.root(), server);
+    return command(recipe.protocol().request, server);
+  }
+
+  /**
+   * Returns the command line of a client's script, which gets the server as {@code $0}. A
+   * database's client uses the programs of the third machine, or else those of a node.
+   */
+  List<String> command(String script, String server) {
+    VirtualMachine programs = recipe == Recipe.SHARED_DISK ? bed.nodes().getFirst() : third;
+    return programs == null
+        ? clients().command("sh", "-c", script, server)
+        : clients().command("chroot", programs.root().toString(), "sh", "-c", script, server);
   }
 
   /**
@@ -186,7 +194,7 @@ final class Trial {
     if (event == Event.CRASH || event == Event.HANG) {
       struck.sh(recipe.repair());
     } else if (!struck.isOn()) {
-      struck.boot();
+      bed.startAll();
     } else if (recipe.database().isPresent()) {
       database().repair(event, struck);
     }

@@ -112,12 +112,17 @@ public final class BootedDebian implements Machine {
 
   /** A file as the running machine sees it, also below {@code /run} and {@code /sys}. */
   public Path mounted(String path) {
-    return Path.of("/proc/" + outside.pid() + "/root" + path);
+    return process().resolve("root" + path);
+  }
+
+  /** Returns the folder in {@code /proc} of a process that has the machine's mounts and network. */
+  Path process() {
+    return Path.of("/proc/" + outside.pid());
   }
 
   /** Returns the kernel's list of the machine's addresses and routes. */
   Path routingTable() {
-    return Path.of("/proc/" + outside.pid() + "/net/fib_trie");
+    return process().resolve("net/fib_trie");
   }
 
   public DebianTree tree() {

@@ -84,6 +84,7 @@ public final class TestBed {
   private final AwsAccount account;
   private final AwsApi api;
   private @Nullable LambdaService lambda;
+  private @Nullable SharedDisk sharedDisk;
 
   /** The store's URL for a beacon, and any further variables that it needs for it. */
   private String store = STORE;
@@ -330,6 +331,15 @@ public final class TestBed {
     vpc.turnOffSourceCheck(NAT_GATEWAY);
     vpc.associate(AwsAccount.SECOND_ELASTIC_IP, NAT_GATEWAY.primary());
     vpc.route("0.0.0.0/0", NAT_GATEWAY);
+  }
+
+  /** Attaches one empty volume to all nodes, at this path of theirs. */
+  public void attachSharedDisk(String device) throws IOException, InterruptedException {
+    sharedDisk = own(new SharedDisk(folder.resolve("volume"), nodes, device));
+  }
+
+  public SharedDisk sharedDisk() {
+    return Objects.requireNonNull(sharedDisk, "no shared disk is attached");
   }
 
   /** Gives a node's interface the tag that the function's policy demands, or takes it away. */

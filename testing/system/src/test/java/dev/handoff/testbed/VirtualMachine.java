@@ -46,6 +46,7 @@ public final class VirtualMachine {
   private final Map<Integer, Supplier<URI>> forwards = new HashMap<>();
   private final List<Relay> relays = new ArrayList<>();
   private List<String> launcher = List.of();
+  private @Nullable SharedDisk sharedDisk;
   private volatile @Nullable BootedDebian running;
 
   /**
@@ -102,6 +103,11 @@ public final class VirtualMachine {
     launcher = List.copyOf(command);
   }
 
+  /** From now on, a power loss also loses what the machine has not written to this disk. */
+  synchronized void attach(SharedDisk attached) {
+    sharedDisk = attached;
+  }
+
   /** Returns the folder that has the control group of each service. */
   Path systemSlice() {
     return system().mounted("/sys/fs/cgroup/system.slice");
@@ -152,8 +158,14 @@ public final class VirtualMachine {
     BootedDebian system = running;
     if (system != null) {
       running = null;
+      if (sharedDisk != null) {
+        sharedDisk.dropWrites(this, system);
+      }
       vpc.unplug(host);
       system.close();
+      if (sharedDisk != null) {
+        sharedDisk.awaitRelease(this);
+      }
       while (!relays.isEmpty()) {
         relays.removeLast().close();
       }
@@ -165,13 +177,17 @@ public final class VirtualMachine {
    * does. The kernel keeps running, so it accepts connections that nothing answers.
    */
   public void pauseServices(Duration time) throws IOException, InterruptedException {
-    Path freezer = systemSlice().resolve("cgroup.freeze");
-    Files.writeString(freezer, "1");
+    setServicesPaused(true);
     try {
       Thread.sleep(time);
     } finally {
-      Files.writeString(freezer, "0");
+      setServicesPaused(false);
     }
+  }
+
+  /** Begins or ends a pause like that of {@link #pauseServices}. A power loss ends it too. */
+  public void setServicesPaused(boolean isPaused) throws IOException {
+    Files.writeString(systemSlice().resolve("cgroup.freeze"), isPaused ? "1" : "0");
   }
 
   /** Runs a script as root. It stops at the first command that fails. */
