@@ -1,5 +1,5 @@
 # expect 17:42: 'fe80::1' is not an IPv6 address of a subnet; a global or unique local address without a prefix, for example 2001:db8::10
-# expect 18:59: 'prefix' of private-ip 'long' cannot be '64'; a whole number from 1 to 32
+# expect 18:59: 'prefix' of private-ip 'long' cannot be '64'; a whole number from 1 to 32, or none
 # expect 19:71: '2001:db8::1' is not an IPv4 address; four numbers from 0 to 255, for example 10.0.0.10
 # expect 23:19: udp has no 'server'; 'server' is required
 # expect 24:39: 'send' of udp is not a datagram; at most 1200 characters from \x00 to \xff, one for each byte

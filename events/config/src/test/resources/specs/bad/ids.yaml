@@ -5,7 +5,7 @@
 # expect 22:37: 'default' is not a destination; an IPv4 or IPv6 block such as 10.9.0.0/16 or 2001:db8::/32, or a prefix list pl-…
 # expect 22:55: an element of 'tables' of route 'r' cannot be 'rt-1'; rtb-… (AWS) or ocid1.routetable.… (OCI)
 # expect 23:38: '10.0.0.256' is not an IPv4 address; four numbers from 0 to 255, for example 10.0.0.10
-# expect 23:58: 'prefix' of private-ip 'p' cannot be '33'; a whole number from 1 to 32
+# expect 23:58: 'prefix' of private-ip 'p' cannot be '33'; a whole number from 1 to 32, or none
 # expect 24:7: public-ip 'o' is on OCI, but elastic-ip 'e' is on AWS; a cluster must be in one cloud
 # expect 24:32: 'id' of public-ip 'o' cannot be '52.1.2.3'; the OCID of a reserved public IP: ocid1.publicip.…
 # expect 24:54: 'ocid1.privateip.x' is not an IPv4 address; four numbers from 0 to 255, for example 10.0.0.10

@@ -60,9 +60,27 @@ final class ConsistencyChecks {
           .filter(node -> node.instance() == null)
           .forEach(this::reportNodeCannotBeFenced);
     }
+    if (spec.preventsSplitBrain() && problems.hasNoErrors()) {
+      spec.groups().forEach(group -> warnIfUnlistedServerIsUnprotected(spec, group));
+    }
     spec.groups().forEach(this::warnIfServicePrecedesAddress);
     for (Probe probe : spec.probes()) {
       spec.nodes().forEach(node -> checkAttributeClash(probe, node));
+    }
+  }
+
+  /**
+   * Warns if a group has a private IP, but neither a service nor a tie to a protected group. Its
+   * server is then outside the spec, where Handoff cannot see that it may need the protection.
+   */
+  private void warnIfUnlistedServerIsUnprotected(ClusterSpec spec, GroupSpec group) {
+    if (group.resources().stream().noneMatch(Service.class::isInstance)
+        && !group.exclusiveServices().isEmpty()
+        && spec.groupsTiedTo(group).stream().noneMatch(spec::needsFencing)) {
+      problems.warn(
+          specOrigin.child("groups").originOfKey(group.name()).place(),
+          "group %s lists no service, so neither fencing nor self-fencing applies to it: if its server must be active on only one node, list it with 'type: external'"
+              .formatted(Problems.quote(group.name())));
     }
   }
 

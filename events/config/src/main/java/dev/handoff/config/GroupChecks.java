@@ -91,7 +91,7 @@ record GroupChecks(ValueChecks values) {
               Problems.quote(ip.address()) + " is not an IPv6 address of a subnet",
               "a global or unique local address without a prefix, for example 2001:db8::10");
         }
-        values.checkNumber(origin.child("prefix"), ip.prefix(), 1, isIpv6 ? 128 : 32);
+        values.checkNumberOrNone(origin.child("prefix"), ip.prefix(), isIpv6 ? 128 : 32);
         if (ip.source() && (isIpv6 || ip.prefix() == null)) {
           values.reportError(
               origin.child("source"),

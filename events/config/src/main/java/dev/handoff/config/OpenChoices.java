@@ -66,6 +66,9 @@ record OpenChoices(
     Fencing fence = spec.pools().isEmpty() ? Fencing.STOP : Fencing.TERMINATE;
     if (SpecChecks.findProblems(spec.withFence(fence)).isEmpty()) {
       offers.add(offerFencing(fence));
+      if (specOrigin.child("fence").isInFile()) {
+        notes.add("The line for fencing replaces 'fence: none'.");
+      }
       notes.add(
           "Fencing needs a permission. Add the line, and run 'terraform apply' before 'handoff apply'.");
       notes.add(
@@ -140,8 +143,10 @@ record OpenChoices(
   }
 
   private String explainWhyNoSelfFencing() {
-    return "Self-fencing does not fit these times. It needs a heartbeat.timeout of %s, and an 'after' of two heartbeats."
-        .formatted(Durations.format(timing.timeoutNeededForSelfFencing(spec.groups())));
+    return "Self-fencing needs a heartbeat.timeout of %s here. Handoff computes up to %s if you omit that key and 'after'."
+        .formatted(
+            Durations.format(timing.timeoutNeededForSelfFencing(spec.groups())),
+            Durations.format(TimingReader.MAX_COMPUTED_TIMEOUT));
   }
 
   private boolean hasSelfFencingSection() {

@@ -98,24 +98,30 @@ final class TimingReader {
         : Optional.empty();
   }
 
-  /** Returns the heartbeat timeout that these groups would need with {@code do: stop}. */
+  /**
+   * Returns the heartbeat timeout that these groups would need with {@code do: stop} and a computed
+   * delay.
+   */
   Duration timeoutNeededForSelfFencing(List<GroupSpec> groups) {
-    return computeTimeout(selfFencingWith(SelfFencing.Action.STOP), groups);
+    return computeTimeout(new SelfFencing(computeDelay(), SelfFencing.Action.STOP), groups);
   }
 
   private boolean isComputedTooLong(BeatSpec beat) {
     return timeout == null && beat.timeout().compareTo(MAX_COMPUTED_TIMEOUT) > 0;
   }
 
-  /** Returns the rule, whose default delay outlasts one lost heartbeat and a failed link. */
   private SelfFencing selfFencingWith(SelfFencing.Action chosen) {
-    Duration usual = SelfFencing.IGNORE.after();
-    Duration computed =
-        Stream.of(interval, link == null ? Duration.ZERO : link.timeout())
-            .filter(time -> chosen != SelfFencing.Action.IGNORE && isInRange(time))
-            .map(time -> time.multipliedBy(2))
-            .reduce(usual, TimingReader::longer);
-    return new SelfFencing(after == null ? computed : after, chosen);
+    Duration omitted =
+        chosen == SelfFencing.Action.IGNORE ? SelfFencing.IGNORE.after() : computeDelay();
+    return new SelfFencing(after == null ? omitted : after, chosen);
+  }
+
+  /** Returns a delay for self-fencing that outlasts one lost heartbeat and a failed link. */
+  private Duration computeDelay() {
+    return Stream.of(interval, link == null ? Duration.ZERO : link.timeout())
+        .filter(TimingReader::isInRange)
+        .map(time -> time.multipliedBy(2))
+        .reduce(SelfFencing.IGNORE.after(), TimingReader::longer);
   }
 
   private BeatSpec beatWith(SelfFencing rule, List<GroupSpec> groups) {

@@ -128,6 +128,13 @@ final class ValueChecks {
     return false;
   }
 
+  /** Checks a positive number for which the file may also have the word {@code none}. */
+  void checkNumberOrNone(Origin origin, @Nullable Integer value, int max) {
+    checkNumber(origin, value, 1, max);
+    String range = Scalars.describeRange(1, max);
+    problems.refineHint(origin.place(), range, range + ", or none");
+  }
+
   void checkPort(Origin origin, @Nullable Integer port) {
     checkNumber(origin, port, 1, Networks.MAX_PORT);
   }

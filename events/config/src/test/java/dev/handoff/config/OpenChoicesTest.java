@@ -118,6 +118,13 @@ class OpenChoicesTest {
   }
 
   @Test
+  void aMistypedNoneIsNamedInTheHint() {
+    String yaml = spec("{type: private-ip, address: 10.0.0.50, prefix: None}", NODES);
+
+    assertTrue(SpecReader.read("f", yaml).toString().endsWith("from 1 to 32, or none"));
+  }
+
+  @Test
   void aWrittenChoiceOfTheOldDefaultIsStoredLikeAnOmittedKey() {
     assertEquals(
         read(spec("{type: private-ip, address: 10.0.0.50}", NODES)).spec(),

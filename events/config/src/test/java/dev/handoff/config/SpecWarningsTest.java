@@ -52,6 +52,23 @@ class SpecWarningsTest {
   }
 
   @Test
+  void warnsThatFencingDoesNotCoverAServerOutsideTheSpec() {
+    String yaml =
+        """
+        cluster: w
+        nodes: {a: {instance: i-1, interface: eni-1}}
+        groups: {g: {resources: {vip: {type: private-ip, address: 10.0.0.9, prefix: 24}}}}
+        """;
+
+    assertEquals(
+        List.of(
+            "f:3:10: warning: group 'g' lists no service, so neither fencing nor self-fencing applies"
+                + " to it: if its server must be active on only one node, list it with 'type: external'"),
+        warnings(yaml + "fence: stop"));
+    assertEquals(List.of(), warnings(yaml));
+  }
+
+  @Test
   void warnsOfAPasswordInASpec() {
     assertEquals(
         List.of(

@@ -116,7 +116,9 @@ public final class SpecEffects {
     }
     if (old.selfFencing().action() != SelfFencing.Action.IGNORE
         && spec.selfFencing().action() == SelfFencing.Action.IGNORE) {
-      ended.add("self-fencing ENDS: a node that is cut off keeps running its services");
+      ended.add(
+          "self-fencing ENDS: a node that is cut off keeps running its services"
+              + (spec.fence() == Fencing.NONE ? "" : " until the controller powers it off"));
     }
     return ended;
   }
