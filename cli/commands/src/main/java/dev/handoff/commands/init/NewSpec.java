@@ -4,6 +4,7 @@ import dev.handoff.config.Formats;
 import dev.handoff.events.spec.LinkSpec;
 import dev.handoff.events.spec.NodeSpec;
 import dev.handoff.events.text.PlainText;
+import dev.handoff.importer.draft.ImportedProtection;
 import dev.handoff.importer.draft.KnownServer;
 import dev.handoff.importer.draft.LinkDraft;
 import dev.handoff.ui.CloudName;
@@ -135,7 +136,7 @@ outside-check: {tcp: PORT}
   }
 
   private static String describeBindProblem(String unit) {
-    return "%s also runs on the backup. If it binds to the floating IP, it cannot start there, and the cluster cannot fail over. In that case, %s. Or run it only on the owner: remove 'runs' and 'migration-threshold' from cluster.yaml, and allow a 'stop-timeout' of at least %s."
+    return "%s also runs on the backup. If it binds to the floating IP, it cannot start there, and the cluster cannot fail over. In that case, %s. Or run it only on the owner: remove 'runs' and 'migration-threshold' from cluster.yaml, allow a 'stop-timeout' of at least %s, and add the protection that 'handoff validate' then asks for."
         .formatted(
             unit,
             KnownServer.forUnit(unit).describeBindRemedy(),
@@ -410,6 +411,7 @@ outside-check: {tcp: PORT}
         keys = tunnel.yaml();
         notes.addAll(tunnel.notes());
       } else if (server.hasConnectOnlyCheck()
+          && !ImportedProtection.isStorage(unit)
           && database.filter(d -> d.includesUnit(unit)).isEmpty()) {
         // Always warn that a TCP check is not enough for a container, because the unit's name does
         // not show whether it runs a container. A Podman quadlet, for example, can have any name.

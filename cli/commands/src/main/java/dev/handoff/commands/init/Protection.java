@@ -8,6 +8,7 @@ import dev.handoff.config.OpenChoice.Offer;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.Service;
 import dev.handoff.events.spec.ServiceType;
+import dev.handoff.importer.draft.ImportedProtection;
 import dev.handoff.ui.InvalidInputException;
 import java.util.List;
 import java.util.Optional;
@@ -30,7 +31,8 @@ record Protection(Offer offer) {
     Optional<Offer> offer;
     if (exclusive.stream().allMatch(Tunnel::isVpnUnit)) {
       offer = choice.findFirstOffer(Answer.TWO_COPIES);
-    } else if (Database.findByUnits(exclusive).isPresent()) {
+    } else if (Database.findByUnits(exclusive).isPresent()
+        || exclusive.stream().anyMatch(ImportedProtection::isStorage)) {
       offer = choice.findFirstOffer(Answer.FENCING);
     } else {
       offer = choice.findFirstOffer(Answer.SELF_FENCING, Answer.FENCING);

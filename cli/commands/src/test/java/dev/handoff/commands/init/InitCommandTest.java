@@ -676,6 +676,7 @@ final class InitCommandTest {
           """
           elastic-ip --service postgresql@15-main --elected-by none         | fence: stop
           elastic-ip --service haproxy --service mariadb --elected-by none  | fence: stop
+          elastic-ip --service srv-data.mount --service app                 | fence: stop
           elastic-ip --service wg-quick@wg0                                 | self-fencing: {do: ignore}
           nat-gateway                                                       | self-fencing: {do: ignore}
           elastic-ip --service scheduler --service haproxy                  | self-fencing: {do: stop}

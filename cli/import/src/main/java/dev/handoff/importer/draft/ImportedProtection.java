@@ -50,6 +50,11 @@ public final class ImportedProtection {
     this.remarks = remarks;
   }
 
+  /** Returns whether a resource agent, a unit or a program is known to handle storage. */
+  public static boolean isStorage(String program) {
+    return STORAGE.matcher(program).matches();
+  }
+
   /** Records that the imported cluster has a fence device in use. */
   public void enableFencing() {
     fences = true;
@@ -66,7 +71,7 @@ public final class ImportedProtection {
    * @param item the name by which messages refer to it
    */
   public void checkForStorage(String item, String program) {
-    if (STORAGE.matcher(program).matches()) {
+    if (isStorage(program)) {
       addRisk(Quoting.truncate(item) + " is storage");
     }
   }

@@ -252,7 +252,7 @@ public enum KnownServer {
                 migration-threshold: 1
                 """
                 : "# runs: everywhere\n");
-    return check + start + stop + runs;
+    return check + start + stop + (ImportedProtection.isStorage(unit) ? "" : runs);
   }
 
   /**
