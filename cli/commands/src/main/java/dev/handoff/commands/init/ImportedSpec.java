@@ -68,7 +68,7 @@ final class ImportedSpec {
                   .collect(Collectors.joining()));
     }
     notes.add(
-        "Stop the old cluster manager before 'handoff apply', or both will move the address.");
+        "Stop the old cluster manager before 'handoff apply', or both will move the address. Put it into maintenance mode first, or it stops your services: see 'handoff manual from-pacemaker'.");
     return Draft.parse(String.join("\n", lines) + "\n", notes, imported.complete());
   }
 

@@ -698,6 +698,15 @@ final class InitCommandTest {
     assertEquals(line != null, out.toString().contains("cluster.yaml has '"), out::toString);
   }
 
+  @ParameterizedTest
+  @CsvSource({"srv-data.mount, false", "mariadb --elected-by none, false", "app, true"})
+  void aSecondCopyIsNotSuggestedForData(String service, boolean isSuggested) throws Exception {
+    init("--cloud aws --node a,b --address elastic-ip --service " + service);
+
+    assertEquals(
+        isSuggested, Files.readString(folder.resolve("cluster.yaml")).contains("runs: everywhere"));
+  }
+
   @Test
   void theCommentOnADatabasesStopNamesTheKeyOfTheHeartbeatTimeout() throws Exception {
     init("--cloud aws --node a,b --address elastic-ip --elected-by none --service mariadb");

@@ -252,7 +252,9 @@ public enum KnownServer {
                 migration-threshold: 1
                 """
                 : "# runs: everywhere\n");
-    return check + start + stop + (ImportedProtection.isStorage(unit) ? "" : runs);
+    // Do not suggest a second copy of something that writes data.
+    boolean holdsData = ImportedProtection.isStorage(unit) || KnownDatabase.isDatabase(unit);
+    return check + start + stop + (holdsData ? "" : runs);
   }
 
   /**
