@@ -13,7 +13,7 @@ groups:
   db:
     resources:
       db-address: {type: private-ip, address: 10.0.1.50, prefix: 24}
-      # When the owner shuts down, the unmount begins only after half of this timeout.
+      # A longer unmount counts as failed. Keep this short, because a shutdown waits for half of it.
       disk: {type: systemd, unit: var-lib-postgresql.mount, stop-timeout: 6s}
       postgresql:
         type: systemd

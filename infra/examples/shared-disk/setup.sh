@@ -1,6 +1,7 @@
-#!/bin/sh -e
+#!/bin/sh
 # For new machines only. Run as root, from this directory, on one node after the other.
 # The first run formats the disk if it is empty. The script never mounts it.
+set -e
 disk=/dev/disk/by-id/nvme-Amazon_Elastic_Block_Store_vol0aaa
 unit=/etc/systemd/system/var-lib-postgresql.mount
 
@@ -30,10 +31,11 @@ systemctl stop "postgresql@$version-main"
 found=0
 blkid -p $disk >/dev/null || found=$?
 if [ $found = 2 ]; then
-  mkfs.ext4 -q -d /var/lib/postgresql $disk
+  mkfs.ext4 -q -E "root_owner=$(id -u postgres):$(id -g postgres)" -d /var/lib/postgresql $disk
 fi
 if ! debugfs -R "stat /$version" $disk 2>/dev/null | grep -q "^User: *$(id -u postgres) "; then
   echo "$disk has no data of PostgreSQL $version that belongs to user $(id -u postgres)." >&2
+  echo "Both nodes need the same version, and the same result of 'id postgres'." >&2
   exit 1
 fi
 

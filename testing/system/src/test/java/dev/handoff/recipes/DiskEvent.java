@@ -18,7 +18,7 @@ enum DiskEvent {
   /** The owner loses the state store and the backup, but neither its clients nor the disk. */
   PARTITION,
 
-  /** The owner's services, including the beacon, stand still until the backup serves. */
+  /** The owner's services, including the beacon, are paused until the backup serves. */
   PAUSE,
 
   /** The owner's beacon is killed, and does not return in this boot. */
