@@ -17,10 +17,6 @@ final class RowWriter implements AutoCloseable {
 
   private static final long PAUSE_MILLIS = 50;
 
-  private static final String PSQL =
-      "PGPASSWORD=CHANGE-THIS-PASSWORD exec timeout %d /usr/lib/postgresql/*/bin/psql -XqtA -h $0"
-          + " -U postgres -c '%s'";
-
   /** A row whose commit the server has confirmed, at a time of {@link System#nanoTime}. */
   private record Row(int number, long confirmedNanos) {}
 
@@ -48,7 +44,10 @@ final class RowWriter implements AutoCloseable {
   }
 
   private Program.Result run(String sql, int timeoutSeconds) {
-    return Program.of(toCommand.apply(PSQL.formatted(timeoutSeconds, sql))).run();
+    String script =
+        "PGPASSWORD=CHANGE-THIS-PASSWORD exec timeout %d /usr/lib/postgresql/*/bin/psql -XqtA -h $0 -U postgres -c '%s'"
+            .formatted(timeoutSeconds, sql);
+    return Program.of(toCommand.apply(script)).run();
   }
 
   int confirmedCount() {

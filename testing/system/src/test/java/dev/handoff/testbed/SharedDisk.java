@@ -17,6 +17,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
+import org.jspecify.annotations.Nullable;
 
 /**
  * An empty volume that is attached to several machines. Each machine has a loop device of its own
@@ -57,7 +58,7 @@ public final class SharedDisk implements AutoCloseable {
   private final Path image;
   private final Map<VirtualMachine, Path> loops = new LinkedHashMap<>();
   private final ScheduledExecutorService sampler = Executors.newSingleThreadScheduledExecutor();
-  private final AtomicReference<Instant> firstDoubleMount = new AtomicReference<>();
+  private final AtomicReference<@Nullable Instant> firstDoubleMount = new AtomicReference<>();
 
   /**
    * Creates the volume, and attaches it to running machines for this boot and all later ones.
