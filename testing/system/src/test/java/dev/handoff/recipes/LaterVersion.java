@@ -20,7 +20,7 @@ import java.util.stream.Stream;
  */
 final class LaterVersion {
 
-  static final String NUMBER = "0.1.99";
+  static final String NUMBER = "0.99.0";
 
   /** The later version's name for {@code backup-outside-check-failed}. */
   static final String WARNING = "later-warning";
