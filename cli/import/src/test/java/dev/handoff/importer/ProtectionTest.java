@@ -104,6 +104,23 @@ final class ProtectionTest {
     assertEquals(List.of(), remarksWith(imported, "a failed stop"));
   }
 
+  @Test
+  void saysThatAStopWhichBlockedNowPowersTheNodeOff() {
+    Imported imported =
+        Samples.imported(
+            PAIR
+                + """
+                primitive db pgsql op stop interval=0 on-fail=block
+                primitive power stonith:fence_aws
+                """);
+
+    assertEquals(
+        1,
+        remarksWith(imported, "differently: db: stop on-fail=block: the controller powers off")
+            .size(),
+        imported.remarks()::toString);
+  }
+
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',

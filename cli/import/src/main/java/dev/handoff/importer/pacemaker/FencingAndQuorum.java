@@ -4,6 +4,7 @@ import dev.handoff.importer.draft.ImportedProtection;
 import dev.handoff.importer.draft.Quoting;
 import dev.handoff.importer.draft.Remarks;
 import dev.handoff.importer.model.Entry;
+import dev.handoff.importer.model.Entry.Operation;
 import dev.handoff.importer.model.Entry.Primitive;
 import dev.handoff.importer.model.MalformedConfigurationException;
 import dev.handoff.importer.model.Settings;
@@ -50,8 +51,11 @@ final class FencingAndQuorum {
     boolean fences = convertFencing();
     checkForWatchdog();
     convertQuorum(nodeCount, fences);
-    if (protection.acceptsTwoCopies()
-        && primitives.stream().anyMatch(p -> layout.runsOnlyOnOwner(p, conversion.names()))) {
+    List<Primitive> exclusive =
+        primitives.stream().filter(p -> layout.runsOnlyOnOwner(p, conversion.names())).toList();
+    if (fences) {
+      exclusive.forEach(this::reportBlockingStop);
+    } else if (protection.acceptsTwoCopies() && !exclusive.isEmpty()) {
       remarks.reportChanged(
           0,
           "a failed stop no longer blocks its group",
@@ -95,6 +99,22 @@ final class FencingAndQuorum {
       protection.addRisk("the cluster has stonith-enabled=true without a device");
     }
     return !devices.isEmpty();
+  }
+
+  /** Reports a stop whose failure Pacemaker was told not to answer with its fence device. */
+  private void reportBlockingStop(Primitive primitive) {
+    Settings defaults = conversion.configuration().defaults().operations();
+    for (Operation operation : primitive.operations()) {
+      Setting onFail = operation.settings().withDefaults(defaults).get("on-fail");
+      if (operation.name().equals("stop")
+          && onFail != null
+          && onFail.value().equalsIgnoreCase("block")) {
+        remarks.reportChanged(
+            onFail.line(),
+            primitive.id() + ": stop on-fail=block",
+            "the controller powers off a node that cannot stop the service, and moves the group");
+      }
+    }
   }
 
   private void checkForWatchdog() {
