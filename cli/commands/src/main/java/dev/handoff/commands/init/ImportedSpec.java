@@ -56,8 +56,7 @@ final class ImportedSpec {
     fillInPublicIpIds(spec);
     fillInRouteTableIds(spec);
     if (!options.cluster.isEmpty()) {
-      lines.replaceAll(line ->
-          line.startsWith("cluster:") ? "cluster: " + Draft.toYamlScalar(options.cluster) : line);
+      replaceClusterName(options.cluster);
     }
     List<List<String>> commands = Draft.commandsToAllow(spec);
     if (!commands.isEmpty()) {
@@ -153,15 +152,24 @@ final class ImportedSpec {
     for (int i = 0; i < lines.size(); i++) {
       Matcher match = pattern.matcher(lines.get(i));
       if (match.find()) {
-        lines.set(
-            i,
-            match
-                .replaceFirst(Matcher.quoteReplacement(newId))
-                .replaceFirst(" +# " + FILL_IN_HINT + ".*", ""));
-        String remark = ProjectFiles.SPEC + ":" + (i + 1) + ": " + FILL_IN_HINT;
-        notes.removeIf(note -> note.startsWith(remark));
+        fillInLine(i, match.replaceFirst(Matcher.quoteReplacement(newId)));
       }
     }
+  }
+
+  private void replaceClusterName(String name) {
+    for (int i = 0; i < lines.size(); i++) {
+      if (lines.get(i).startsWith("cluster:")) {
+        fillInLine(i, "cluster: " + Draft.toYamlScalar(name));
+      }
+    }
+  }
+
+  /** Replaces a line, and removes the comment and the note that ask the user to fill it in. */
+  private void fillInLine(int index, String line) {
+    lines.set(index, line.replaceFirst(" +# " + FILL_IN_HINT + ".*", ""));
+    String remark = ProjectFiles.SPEC + ":" + (index + 1) + ": " + FILL_IN_HINT;
+    notes.removeIf(note -> note.startsWith(remark));
   }
 
   private static Pattern wholeWordPattern(String id) {

@@ -219,6 +219,20 @@ final class InitCommandTest {
   }
 
   @Test
+  void anImportDoesNotAskForANameThatWasGiven(@TempDir Path elsewhere) throws Exception {
+    Path unnamed =
+        Files.writeString(
+            elsewhere.resolve("crm.txt"),
+            Files.readString(Path.of("../../docs/samples/crm.txt"))
+                .replace("cluster-name=shop", ""));
+
+    init("--cloud aws --cluster other --from-pacemaker " + unnamed);
+
+    assertEquals("other", spec().cluster());
+    assertFalse(out.toString().contains("the name of the cluster"), out::toString);
+  }
+
+  @Test
   void anImportOfStorageLeavesTheProtectionToItsUser(@TempDir Path elsewhere) throws Exception {
     String sample = Files.readString(Path.of("../../docs/samples/crm.txt"));
     Path crm = Files.writeString(elsewhere.resolve("crm.txt"), sample + "primitive d Filesystem\n");
