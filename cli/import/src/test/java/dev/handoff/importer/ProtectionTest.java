@@ -104,21 +104,38 @@ final class ProtectionTest {
     assertEquals(List.of(), remarksWith(imported, "a failed stop"));
   }
 
-  @Test
-  void saysThatAStopWhichBlockedNowPowersTheNodeOff() {
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          op stop interval=0 on-fail=block                            | 1
+          op stop interval=0; op_defaults on-fail=block               | 1
+          ; op_defaults on-fail=block                                 | 1
+          op stop interval=0 on-fail=fence                            | 0
+          op stop interval=0 on-fail=fence; op_defaults on-fail=block | 0
+          """)
+  void withFencingOnlyAStopThatBlockedChanges(String statements, int remarks) {
     Imported imported =
         Samples.imported(
             PAIR
-                + """
-                primitive db pgsql op stop interval=0 on-fail=block
-                primitive power stonith:fence_aws
-                """);
+                + "primitive power stonith:fence_aws\nprimitive db pgsql "
+                + statements.replace("; ", "\n"));
 
+    assertTrue(imported.complete(), imported.remarks()::toString);
     assertEquals(
-        1,
+        remarks,
         remarksWith(imported, "differently: db: stop on-fail=block: the controller powers off")
             .size(),
         imported.remarks()::toString);
+  }
+
+  @Test
+  void withoutFencingAStopThatFencesIsMarked() {
+    Imported imported =
+        Samples.imported(UNFENCED + "primitive x systemd:cron op stop interval=0 on-fail=fence");
+
+    assertEquals(1, remarksWith(imported, "not carried over: x: stop: on-fail=fence").size());
   }
 
   @ParameterizedTest

@@ -4,18 +4,32 @@ import dev.handoff.importer.draft.ImportedNames;
 import dev.handoff.importer.draft.Remarks;
 import dev.handoff.importer.draft.TargetCloud;
 import dev.handoff.importer.model.Configuration;
+import dev.handoff.importer.model.Entry.Primitive;
+import dev.handoff.importer.model.MalformedConfigurationException;
+import java.util.List;
 
 /**
  * The state that the converters share during one Pacemaker import.
  *
  * @param configuration the Pacemaker configuration that is being converted
+ * @param fenceDevices the fence devices in use, which are none if fencing is disabled
  */
 record Conversion(
-    Configuration configuration, TargetCloud cloud, ImportedNames names, Remarks remarks) {
+    Configuration configuration,
+    List<Primitive> fenceDevices,
+    TargetCloud cloud,
+    ImportedNames names,
+    Remarks remarks) {
 
   /** Returns a conversion in which no name has been imported yet. */
-  static Conversion start(Configuration configuration, TargetCloud cloud, Remarks remarks) {
-    return new Conversion(configuration, cloud, new ImportedNames(remarks), remarks);
+  static Conversion start(Configuration configuration, TargetCloud cloud, Remarks remarks)
+      throws MalformedConfigurationException {
+    return new Conversion(
+        configuration,
+        FencingAndQuorum.findFenceDevices(configuration),
+        cloud,
+        new ImportedNames(remarks),
+        remarks);
   }
 
   /**

@@ -3,6 +3,7 @@ package dev.handoff.importer.pacemaker;
 import dev.handoff.importer.draft.ImportedProtection;
 import dev.handoff.importer.draft.Quoting;
 import dev.handoff.importer.draft.Remarks;
+import dev.handoff.importer.model.Configuration;
 import dev.handoff.importer.model.Entry;
 import dev.handoff.importer.model.Entry.Operation;
 import dev.handoff.importer.model.Entry.Primitive;
@@ -12,6 +13,7 @@ import dev.handoff.importer.model.Settings.Setting;
 import dev.handoff.importer.model.Values;
 import java.util.List;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Converts what keeps a Pacemaker resource from running twice into the spec's protection. Even
@@ -76,17 +78,30 @@ final class FencingAndQuorum {
   }
 
   /**
-   * Returns whether the cluster fences, and reports how fencing changes. Pacemaker enables fencing
-   * by default, but can only fence if a fence device is configured.
+   * Returns the fence devices in use. Pacemaker enables fencing by default, but can only fence if a
+   * device is configured.
    */
-  private boolean convertFencing() throws MalformedConfigurationException {
-    Setting renamed = properties.get("fencing-enabled");
-    Setting enabled = renamed == null ? properties.get("stonith-enabled") : renamed;
+  static List<Primitive> findFenceDevices(Configuration configuration)
+      throws MalformedConfigurationException {
+    Setting enabled = findFencingSwitch(configuration.defaults().properties());
     if (enabled != null && !Values.parseBoolean("stonith-enabled", enabled)) {
-      return false;
+      return List.of();
     }
-    List<Primitive> devices =
-        primitives.stream().filter(p -> p.agent().standard().equalsIgnoreCase("stonith")).toList();
+    return configuration.resources().stream()
+        .flatMap(Entry::primitives)
+        .filter(p -> p.agent().standard().equalsIgnoreCase("stonith"))
+        .toList();
+  }
+
+  private static @Nullable Setting findFencingSwitch(Settings properties) {
+    Setting renamed = properties.get("fencing-enabled");
+    return renamed == null ? properties.get("stonith-enabled") : renamed;
+  }
+
+  /** Returns whether the cluster fences, and reports how fencing changes. */
+  private boolean convertFencing() throws MalformedConfigurationException {
+    List<Primitive> devices = conversion.fenceDevices();
+    Setting enabled = findFencingSwitch(properties);
     if (!devices.isEmpty()) {
       protection.enableFencing();
       remarks.reportChanged(
@@ -95,25 +110,27 @@ final class FencingAndQuorum {
           "the controller powers off the instance of an unreachable node: fence: stop. It needs a"
               + " permission for that, and you start the instance again: see 'handoff manual"
               + " split-brain'");
-    } else if (enabled != null) {
+    } else if (enabled != null && Values.parseBoolean("stonith-enabled", enabled)) {
       protection.addRisk("the cluster has stonith-enabled=true without a device");
     }
     return !devices.isEmpty();
   }
 
-  /** Reports a stop whose failure Pacemaker was told not to answer with its fence device. */
+  /** Reports a service whose failed stop blocked its group although the cluster could fence. */
   private void reportBlockingStop(Primitive primitive) {
-    Settings defaults = conversion.configuration().defaults().operations();
-    for (Operation operation : primitive.operations()) {
-      Setting onFail = operation.settings().withDefaults(defaults).get("on-fail");
-      if (operation.name().equals("stop")
-          && onFail != null
-          && onFail.value().equalsIgnoreCase("block")) {
-        remarks.reportChanged(
-            onFail.line(),
-            primitive.id() + ": stop on-fail=block",
-            "the controller powers off a node that cannot stop the service, and moves the group");
-      }
+    Setting onFail =
+        primitive.operations().stream()
+            .filter(operation -> operation.name().equals("stop"))
+            .map(Operation::settings)
+            .findFirst()
+            .orElse(Settings.NONE)
+            .withDefaults(conversion.configuration().defaults().operations())
+            .get("on-fail");
+    if (onFail != null && onFail.value().equalsIgnoreCase("block")) {
+      remarks.reportChanged(
+          onFail.line(),
+          primitive.id() + ": stop on-fail=block",
+          "the controller powers off a node that cannot stop the service, and moves the group");
     }
   }
 

@@ -182,6 +182,10 @@ final class Services {
     remaining.discardIfEquals("interval", "0");
     remaining.discardIfEquals("interval", "0s");
     remaining.discardIfEquals("on-fail", action.equals("start") ? "restart" : "block");
+    if (action.equals("stop") && !conversion.fenceDevices().isEmpty()) {
+      // The spec gets 'fence: stop', which does the same.
+      remaining.discardIfEquals("on-fail", "fence");
+    }
     remaining.reportRemainingAsLeftOut(
         remarks,
         name -> {
