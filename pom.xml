@@ -36,7 +36,6 @@
   </modules>
 
   <properties>
-    <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
     <maven.compiler.release>25</maven.compiler.release>
 
@@ -615,7 +614,8 @@
             <configuration>
               <rules>
                 <requireMavenVersion>
-                  <version>[3.9.0,)</version>
+                  <version>[3.10.0,)</version>
+                  <message>This build needs Maven 3.10. Use ./mvnw, which downloads it.</message>
                 </requireMavenVersion>
                 <requireJavaVersion>
                   <version>[25,26)</version>
@@ -798,7 +798,7 @@
               </dependency>
             </dependencies>
             <configuration>
-              <configLocation>${maven.multiModuleProjectDirectory}/.mvn/checkstyle.xml</configLocation>
+              <configLocation>${project.rootDirectory}/.mvn/checkstyle.xml</configLocation>
               <sourceDirectories>${project.build.sourceDirectory}</sourceDirectories>
               <includeResources>false</includeResources>
               <includeTestResources>false</includeTestResources>

@@ -160,7 +160,7 @@
                     <argument>-classpath</argument>
                     <classpath/>
                     <argument>dev.handoff.release.ReleaseFolder</argument>
-                    <argument>${project.basedir}/../..</argument>
+                    <argument>${project.rootDirectory}</argument>
                     <argument>${project.version}</argument>
                     <argument>${project.build.outputTimestamp}</argument>
                   </arguments>

@@ -163,7 +163,7 @@
                     <argument>-cp</argument>
                     <classpath/>
                     <argument>dev.handoff.simulation.mutation.MutationRun</argument>
-                    <argument>${project.basedir}/../..</argument>
+                    <argument>${project.rootDirectory}</argument>
                     <argument>${cpu-seconds}</argument>
                     <argument>${with-tests}</argument>
                     <argument>${mutants}</argument>

@@ -48,8 +48,8 @@
             <include>**/*IT.java</include>
           </includes>
           <systemPropertyVariables>
-            <handoff.artifact>${project.basedir}/../../functions/aws/target/handoff-aws-lambda.zip</handoff.artifact>
-            <handoff.image>${project.basedir}/../../functions/oci/target/image</handoff.image>
+            <handoff.artifact>${project.rootDirectory}/functions/aws/target/handoff-aws-lambda.zip</handoff.artifact>
+            <handoff.image>${project.rootDirectory}/functions/oci/target/image</handoff.image>
           </systemPropertyVariables>
         </configuration>
       </plugin>
