@@ -26,7 +26,7 @@ jobs:
           init-shell: none
       - run: micromamba create --yes --prefix "$RUNNER_TEMP/manual" --override-channels --channel conda-forge --file .ci/manual-packages
       - run: cp -r .ci/manual-search "$RUNNER_TEMP/manual/"
-      - run: npm ci --prefix "$RUNNER_TEMP/manual/manual-search" --ignore-scripts
+      - run: PATH=$RUNNER_TEMP/manual/bin:$PATH npm ci --prefix "$RUNNER_TEMP/manual/manual-search" --engine-strict --ignore-scripts
       - run: '"$RUNNER_TEMP/manual/bin/mkdocs" gh-deploy --force'
         env:
           MANUAL_REPOSITORY: ${{ github.server_url }}/${{ github.repository }}
