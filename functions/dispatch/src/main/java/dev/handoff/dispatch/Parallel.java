@@ -51,9 +51,7 @@ public final class Parallel {
             Math.min(MAX_CONCURRENCY, items.size()), Thread.ofVirtual().factory())) {
       List<Future<R>> running = new ArrayList<>();
       items.forEach(item -> running.add(threads.submit(() -> function.apply(item))));
-      List<R> results = new ArrayList<>();
-      running.forEach(each -> results.add(awaitResult(each)));
-      return results;
+      return running.stream().map(Parallel::awaitResult).toList();
     }
   }
 

@@ -13,6 +13,7 @@ import dev.handoff.ui.client.ClusterClientException;
 import dev.handoff.ui.client.ClusterClientException.Kind;
 import java.io.PrintWriter;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -113,7 +114,7 @@ record FirstStarts(
         if (!undecided
             || !shouldAwaitNodeReports(record)
             || time.nanos() - startNanos >= REPORT_TIMEOUT.toNanos()) {
-          return waiting;
+          return Collections.unmodifiableMap(waiting);
         }
         time.pause(Duration.ofMillis(500));
       }

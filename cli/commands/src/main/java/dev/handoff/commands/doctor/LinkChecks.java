@@ -57,7 +57,7 @@ final class LinkChecks {
                 "check its route to the store and its permissions with 'handoff-beacon check'"));
       }
     }
-    return checks;
+    return List.copyOf(checks);
   }
 
   private static Check resultForDisabledLink(ClusterSpec spec) {

@@ -15,6 +15,7 @@ import dev.handoff.events.spec.NodeSpec;
 import dev.handoff.events.spec.PoolSpec;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -208,7 +209,7 @@ public final class Ec2Network {
           .filter(route -> own.filter(table -> leadsToInternetGateway(table, route)).isPresent())
           .forEach(route -> found.putIfAbsent(route, subnet.node()));
     }
-    return found;
+    return Collections.unmodifiableMap(found);
   }
 
   private List<NodeSubnet> findPublicSubnets(

@@ -22,6 +22,7 @@ import dev.handoff.ui.text.JsonLine;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
@@ -220,7 +221,7 @@ public final class HistoryCommand extends BaseCommand {
         throw e;
       }
     }
-    return names;
+    return Collections.unmodifiableSet(names);
   }
 
   private static Instant parseSince(String text, Instant now) throws InvalidInputException {

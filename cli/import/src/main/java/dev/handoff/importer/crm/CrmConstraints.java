@@ -97,7 +97,7 @@ final class CrmConstraints {
     if (resources.isEmpty()) {
       throw word.syntaxError("the name of a resource");
     }
-    return resources;
+    return List.copyOf(resources);
   }
 
   private void readLocationRules(List<Word> resources) throws MalformedConfigurationException {

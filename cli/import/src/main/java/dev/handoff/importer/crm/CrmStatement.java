@@ -10,6 +10,7 @@ import dev.handoff.importer.model.Settings.Setting;
 import dev.handoff.importer.model.Texts;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.LinkedHashMap;
@@ -124,7 +125,7 @@ final class CrmStatement {
       builder.recordRuleDependentSettings(Effect.PLACEMENT, body.getFirst().line(), pairs.keySet());
       return Map.of();
     }
-    return pairs;
+    return Collections.unmodifiableMap(pairs);
   }
 
   /** Reads one {@code op} section, and returns the index of the first word after the section. */

@@ -127,6 +127,6 @@ public record NearbyFiles(List<Source> suppliedFiles) implements Source.Finder {
     }
     found.removeIf(source -> source.text().indexOf(0) >= 0);
     found.sort(Comparator.comparing(Source::name));
-    return found;
+    return List.copyOf(found);
   }
 }

@@ -182,7 +182,7 @@ final class VrrpGroup {
     addStickinessOnce(resources, election.leadAsStickiness());
     reportMixedPreemption(election);
     groupFields.add(Field.of("resources", resources));
-    return groupFields;
+    return List.copyOf(groupFields);
   }
 
   /**

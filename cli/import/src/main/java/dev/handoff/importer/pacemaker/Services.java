@@ -71,7 +71,7 @@ final class Services {
     }
     fields.addAll(monitors.convertToFields(primitive));
     addStartAndStopTimeouts(primitive, fields);
-    return fields;
+    return List.copyOf(fields);
   }
 
   private static @Nullable String unsupportedReason(Agent agent) {

@@ -84,7 +84,7 @@ public final class LabFile implements AutoCloseable {
     for (Path file : files) {
       readOrDeleteIfStale(file).ifPresent(running::add);
     }
-    return running;
+    return List.copyOf(running);
   }
 
   private static Optional<Endpoint> readOrDeleteIfStale(Path file) throws IOException {

@@ -76,7 +76,7 @@ public final class TerminalScreen implements AutoCloseable {
               .append(line.subSequence(start, end))
               .toAttributedString());
     }
-    return parts;
+    return List.copyOf(parts);
   }
 
   private int terminalWidth() {

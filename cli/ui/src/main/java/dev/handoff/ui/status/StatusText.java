@@ -275,7 +275,7 @@ public final class StatusText {
         .ineligible()
         .forEach(ineligible ->
             backupRows.add(buildPlainRow(Mark.NONE, 4, "- " + describeIneligibleNode(ineligible))));
-    return backupRows;
+    return List.copyOf(backupRows);
   }
 
   private static String describeIneligibleNode(IneligibleNode ineligible) {

@@ -84,7 +84,7 @@ final class ClusterSummary {
     truncated.add(
         "and %d more: handoff status --cluster %s"
             .formatted(lines.size() - truncated.size(), entry.cluster()));
-    return truncated;
+    return List.copyOf(truncated);
   }
 
   private List<String> buildSummaryLines(AlertContent content) {

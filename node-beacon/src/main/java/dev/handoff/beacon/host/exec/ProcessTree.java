@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -130,6 +131,6 @@ public final class ProcessTree {
     } catch (IOException _) {
       return Map.of();
     }
-    return processes;
+    return Collections.unmodifiableMap(processes);
   }
 }

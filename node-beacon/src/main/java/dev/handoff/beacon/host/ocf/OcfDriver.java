@@ -106,7 +106,7 @@ public final class OcfDriver implements ServiceDriver {
     if (!validation.isSuccess() && validation.exit() != OcfExit.UNIMPLEMENTED) {
       advice.add(Advice.warning("validate-all: " + validation.message()));
     }
-    return advice;
+    return List.copyOf(advice);
   }
 
   @Override

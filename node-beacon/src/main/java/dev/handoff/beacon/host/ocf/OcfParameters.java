@@ -43,6 +43,6 @@ final class OcfParameters {
     for (String name : unknown) {
       advice.add(Advice.warning("the agent has no parameter '" + name + "': check the spelling"));
     }
-    return advice;
+    return List.copyOf(advice);
   }
 }

@@ -62,7 +62,7 @@ final class NodeHealthScores {
         }
       }
     }
-    return constraints;
+    return List.copyOf(constraints);
   }
 
   private Score score(String option, Score otherwise) throws MalformedConfigurationException {
