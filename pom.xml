@@ -39,21 +39,21 @@
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
     <maven.compiler.release>25</maven.compiler.release>
 
-    <archunit.version>1.5.0</archunit.version>
-    <awaitility.version>4.4.0</awaitility.version>
-    <axe-core.version>4.11.0</axe-core.version>
+    <archunit.version>1.5.1</archunit.version>
+    <awaitility.version>4.4.1</awaitility.version>
+    <axe-core.version>4.14.1</axe-core.version>
     <aws.version>2.59.7</aws.version>
-    <checkstyle.version>14.4.0</checkstyle.version>
+    <checkstyle.version>14.6.0</checkstyle.version>
     <dynamodb-local.version>2.6.1</dynamodb-local.version>
-    <error-prone.version>2.53.0</error-prone.version>
+    <error-prone.version>2.54.0</error-prone.version>
     <dnsjava.version>3.7.1</dnsjava.version>
     <gson.version>2.15.0</gson.version>
     <httpclient.version>4.5.14</httpclient.version>
     <httpcore.version>4.4.16</httpcore.version>
     <ipaddress.version>5.6.2</ipaddress.version>
-    <jackson.version>2.23.0</jackson.version>
+    <jackson.version>2.23.1</jackson.version>
     <jersey.version>3.0.17</jersey.version>
-    <jline.version>4.6.0</jline.version>
+    <jline.version>4.7.1</jline.version>
     <commonmark.version>0.33.0</commonmark.version>
     <json-schema-validator.version>3.0.9</json-schema-validator.version>
     <jspecify.version>1.0.1</jspecify.version>
@@ -62,9 +62,9 @@
     <commons-logging.version>1.4.0</commons-logging.version>
     <crac.version>0.1.3</crac.version>
     <lambda-core.version>1.4.0</lambda-core.version>
-    <lambda-runtime.version>2.9.0</lambda-runtime.version>
+    <lambda-runtime.version>2.10.1</lambda-runtime.version>
     <junit.version>6.1.3</junit.version>
-    <micronaut.version>5.2.25</micronaut.version>
+    <micronaut.version>5.3.4</micronaut.version>
     <nullaway.version>0.14.4</nullaway.version>
     <fn.version>1.0.212</fn.version>
     <prometheus.version>1.10.0</prometheus.version>
@@ -75,7 +75,7 @@
     <picocli.version>4.7.7</picocli.version>
     <record-builder.version>52</record-builder.version>
     <resilience4j.version>2.4.0</resilience4j.version>
-    <selenium.version>4.53.0</selenium.version>
+    <selenium.version>4.55.0</selenium.version>
     <slf4j.version>2.0.20</slf4j.version>
     <snakeyaml-engine.version>3.2</snakeyaml-engine.version>
     <snakeyaml.version>2.7</snakeyaml.version>
@@ -350,10 +350,8 @@
       </dependency>
       <dependency>
         <groupId>io.micronaut</groupId>
-        <artifactId>micronaut-core-bom</artifactId>
+        <artifactId>micronaut-context</artifactId>
         <version>${micronaut.version}</version>
-        <type>pom</type>
-        <scope>import</scope>
       </dependency>
       <dependency>
         <groupId>org.slf4j</groupId>
@@ -473,7 +471,7 @@
       <dependency>
         <!-- Enforces the dependency rules between packages. -->
         <groupId>com.tngtech.archunit</groupId>
-        <artifactId>archunit-junit5</artifactId>
+        <artifactId>archunit-junit6</artifactId>
         <version>${archunit.version}</version>
         <scope>test</scope>
       </dependency>
@@ -533,7 +531,7 @@
         <plugin>
           <groupId>org.codehaus.mojo</groupId>
           <artifactId>exec-maven-plugin</artifactId>
-          <version>3.7.0</version>
+          <version>3.8.1</version>
         </plugin>
         <plugin>
           <!-- Writes the SBOM in modules that declare this plugin. -->
@@ -564,7 +562,7 @@
           <!-- Names the libraries and their licences in META-INF/THIRD-PARTY.txt of the module's jar. -->
           <groupId>org.codehaus.mojo</groupId>
           <artifactId>license-maven-plugin</artifactId>
-          <version>2.9.0</version>
+          <version>2.11.0</version>
           <executions>
             <execution>
               <id>notices</id>
@@ -586,7 +584,7 @@
         <plugin>
           <groupId>com.diffplug.spotless</groupId>
           <artifactId>spotless-maven-plugin</artifactId>
-          <version>3.11.0</version>
+          <version>3.12.0</version>
           <configuration>
             <java>
               <googleJavaFormat>
@@ -604,7 +602,7 @@
     <plugins>
       <plugin>
         <artifactId>maven-enforcer-plugin</artifactId>
-        <version>3.7.0</version>
+        <version>3.8.0</version>
         <executions>
           <execution>
             <id>versions</id>
@@ -666,7 +664,7 @@
       </plugin>
       <plugin>
         <artifactId>maven-surefire-plugin</artifactId>
-        <version>3.6.1</version>
+        <version>3.7.0</version>
         <configuration>
           <argLine>-XX:+UseSerialGC -XX:TieredStopAtLevel=1 -Xshare:auto --enable-native-access=ALL-UNNAMED ${test.jvm.flags}</argLine>
           <trimStackTrace>false</trimStackTrace>

@@ -172,7 +172,7 @@
         <dependency>
           <!-- Keeps threads, clocks and I/O out of the loop. -->
           <groupId>com.tngtech.archunit</groupId>
-          <artifactId>archunit-junit5</artifactId>
+          <artifactId>archunit-junit6</artifactId>
           <scope>test</scope>
         </dependency>
       </dependencies>

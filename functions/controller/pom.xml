@@ -126,7 +126,7 @@
         <dependency>
           <!-- Keeps clocks, randomness and I/O out of the core. -->
           <groupId>com.tngtech.archunit</groupId>
-          <artifactId>archunit-junit5</artifactId>
+          <artifactId>archunit-junit6</artifactId>
           <scope>test</scope>
         </dependency>
       </dependencies>

@@ -77,7 +77,7 @@
         <dependency>
           <!-- Keeps the controller's state out of the checkers. -->
           <groupId>com.tngtech.archunit</groupId>
-          <artifactId>archunit-junit5</artifactId>
+          <artifactId>archunit-junit6</artifactId>
           <scope>test</scope>
         </dependency>
         <dependency>

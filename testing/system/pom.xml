@@ -269,7 +269,7 @@
         <dependency>
           <!-- Checks the rules of the layout. -->
           <groupId>com.tngtech.archunit</groupId>
-          <artifactId>archunit-junit5</artifactId>
+          <artifactId>archunit-junit6</artifactId>
           <scope>test</scope>
         </dependency>
         <dependency>
