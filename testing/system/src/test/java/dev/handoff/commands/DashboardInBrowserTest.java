@@ -39,7 +39,7 @@ final class DashboardInBrowserTest {
 
   private static final Path SPEC = LabRun.TOLERANT_QUICKSTART;
   private static final Path PICTURES = Path.of("target", "dashboard");
-  private static final String ON = ".group[aria-label='group web: served on %s; explain']";
+  private static final String ON = ".served[aria-description='group web on %s; explain']";
 
   @Test
   void showsFailoverLiveAndIsAccessible() throws Exception {
@@ -95,21 +95,19 @@ final class DashboardInBrowserTest {
     browser.run("document.querySelector('.node').focus()");
     browser.press(Keys.ARROW_RIGHT, Keys.ENTER);
     browser.await("document.querySelector('#why-title').innerText === 'node-b is online'");
-    assertEquals("node node-b: online; ready to take over", focused(browser));
+    assertEquals("node-b online ready to take over", browser.focusedName());
     browser.press(Keys.ARROW_RIGHT, Keys.ENTER);
     browser.await("document.querySelector('#why-title').innerText === 'Why is web on node-a?'");
     browser.press(Keys.TAB);
-    assertTrue(
-        !focused(browser).startsWith("group"), () -> "the focus is caught at " + focused(browser));
+    assertEquals(
+        "false",
+        browser.evaluate("String(document.querySelector('#picture').matches(':focus-within'))"),
+        () -> "the focus is caught at " + browser.focusedName());
     browser.press("/hea");
     browser.await("[...document.querySelectorAll('#news li')].every(l => /hea/.test(l.innerText))");
     browser.run(
         "document.querySelector('#find').value = '';"
             + "document.querySelector('#find').dispatchEvent(new Event('input'))");
-  }
-
-  private static String focused(Browser browser) {
-    return browser.evaluate("document.activeElement.getAttribute('aria-label') ?? ''");
   }
 
   private static void failsOver(Browser browser, ScenarioTarget target) throws Exception {

@@ -116,16 +116,17 @@ final class DashboardScriptsTest {
               const pool = Object.assign(document.querySelector('#picture').cloneNode(), {id: 'pool'});
               document.querySelector('#picture').after(pool);
               draw(pool, {nodes: %s});
-              return [...pool.querySelectorAll('.node')].map((node) => node.ariaLabel).join('|');
+              const words = (node) => [...node.querySelectorAll('text')].map((t) => t.textContent).join('; ');
+              return [...pool.querySelectorAll('.node')].map(words).join('|');
             })\
             """
                 .formatted(Json.write(nodes)));
     browser.settle();
 
     assertEquals(
-        "node i-1, 1a · 10.0.1.17: draining; it has a spot notice"
-            + "|node i-2, 1a · 10.0.1.17: online; joining"
-            + "|node i-3, 1a · 10.0.1.17: online; has replaced i-0",
+        "i-1; draining; 1a · 10.0.1.17; it has a spot notice"
+            + "|i-2; online; 1a · 10.0.1.17; joining"
+            + "|i-3; online; 1a · 10.0.1.17; has replaced i-0",
         labels);
     assertEquals("1a · 10.0.1.17", textOf("#pool .where"));
     assertNotEquals(colorOf("#pool .node:not(.draining)"), colorOf("#pool .draining"));

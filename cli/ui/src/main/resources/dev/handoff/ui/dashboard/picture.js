@@ -166,8 +166,9 @@ function drawNode(element, {node, x, y, head, width, height: boxHeight}, view, s
     class: `node ${node.presence} ${node.standby ? "standby" : ""} ${draining ? "draining" : ""} ${isSelected ? "chosen" : ""}`,
     transform: `translate(${x} ${y})`,
     "aria-pressed": isSelected,
-    "aria-label": `node ${[node.name, describeLocation(node)].filter(Boolean).join(", ")}: ${state}; `
-      + `${ownedGroups.length ? "owns " + ownedGroups.join(", ") : describeReadiness(node, view)}`,
+    // A card's accessible name is its visible text, which users of voice control speak (WCAG 2.5.3).
+    // The description adds what only the drawing shows, and the name in full.
+    "aria-description": `node ${node.name}${ownedGroups.length ? ", owns " + ownedGroups.join(", ") : ""}`,
   });
   const [frame, , name, presence, where, idle] = element.children;
   setAttributes(frame, {width, height: boxHeight});
@@ -209,7 +210,7 @@ function drawGroup(element, {group, x, y, width, height: boxHeight}, selection) 
   setAttributes(element, {
     class: `group ${groupAppearance(group).colour} ${isSelected ? "chosen" : ""}`,
     "aria-pressed": isSelected,
-    "aria-label": `group ${group.name}: ${groupAppearance(group).word}${group.owner ? " on " + group.owner : ""}; explain`,
+    "aria-description": `group ${group.name}${group.owner ? " on " + group.owner : ""}; explain`,
   });
   element.style.transform = `translate(${x}px, ${y}px)`;
   const [frame, stripe, name, state, list] = element.children;

@@ -146,6 +146,11 @@ public final class Browser implements AutoCloseable {
             "return document.querySelector(arguments[0])?.innerText ?? ''", selector));
   }
 
+  /** Returns the name that the browser gives a screen reader for the focused element. */
+  public String focusedName() {
+    return String.valueOf(driver.switchTo().activeElement().getAccessibleName());
+  }
+
   /** Clicks with the mouse in the middle of an element. */
   public void click(String selector) {
     WebElement element = driver.findElement(By.cssSelector(selector));
