@@ -177,8 +177,8 @@ controller/evaluation/OrderSender:
     becomes: "!(reading instanceof"
 controller/selection/ConstraintsInForce:
   - name: takes a node that cannot be read for one without attributes
-    was: "restrictToReadableNodes(byRule.rule())"
-    becomes: "byRule.rule()"
+    was: "restrictToReadableNodes(rule), score"
+    becomes: "rule, score"
 controller/record/NodeRecord:
   - name: keeps an owner that has fenced itself
     was: "return selfFenced != null && selfFenced.lasts();"

@@ -7,7 +7,6 @@ import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.GroupSpec;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -55,9 +54,7 @@ final class VerdictChecks {
     if (takeover.obstacle() != null) {
       String why =
           takeover.obstacle().equals(Takeover.NO_CANDIDATE)
-              ? takeover.barred().stream()
-                  .map(bar -> bar.node() + ": " + bar.why())
-                  .collect(Collectors.joining("; "))
+              ? takeover.describeBarredNodes()
               : takeover.obstacle();
       return Check.fail(
           AREA,

@@ -17,6 +17,9 @@ import dev.handoff.dispatch.EventLog;
 import dev.handoff.dispatch.Metrics;
 import dev.handoff.dispatch.PermissionWatch.Findings;
 import dev.handoff.events.JournalEntry;
+import dev.handoff.events.OperatorCommand;
+import dev.handoff.events.spec.Constraint;
+import dev.handoff.events.spec.Score;
 import dev.handoff.ui.client.ClusterClientException;
 import dev.handoff.ui.dashboard.SimulatedClient;
 import dev.handoff.ui.report.HandoverReport;
@@ -76,6 +79,39 @@ final class OneVerdictTest {
             unprotected() == 0),
         status + "\n" + page + "\n" + doctor);
     assertEquals(can, !status.contains("cannot fail over") && !status.contains("DOWN"), status);
+  }
+
+  @Test
+  void nobodyMissesABackupForAGroupThatTheSpecConfinesToOneNode() throws ClusterClientException {
+    SimulatedCluster cluster = SimulatedCluster.after("first-start");
+    SimulatedClient client = new SimulatedClient(cluster);
+    var onlyA = new Constraint.OnNode("web", "node-a", Score.ZERO);
+    client.operate(
+        OperatorCommand.Apply.ofSpec(
+            cluster.spec().withSymmetric(false).withConstraints(List.of(onlyA))));
+    int mails = cluster.subjects().size();
+
+    schedule(cluster, 20);
+
+    assertEquals(
+        "Cluster cluster-1: OK, everything is served",
+        StatusText.lines(client.status()).getFirst());
+    assertEquals(Check.Outcome.OK, doctor(client).getFirst().outcome());
+    assertEquals(0, unprotected());
+    assertEquals(mails, cluster.subjects().size());
+    String screens = client.headline() + client.explain("web");
+    assertFalse(screens.contains("cannot fail over"), screens);
+  }
+
+  @Test
+  void explainNamesTheCloudsObstacleToAFailover() throws ClusterClientException {
+    SimulatedCluster cluster = SimulatedCluster.after("first-start");
+    untag("node-b");
+
+    schedule(cluster, 2);
+
+    String why = new SimulatedClient(cluster).explain("web").why().toString();
+    assertTrue(why.contains("It cannot fail over (node-b: the cloud denies"), why);
   }
 
   @Test

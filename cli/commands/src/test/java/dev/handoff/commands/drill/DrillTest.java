@@ -257,6 +257,7 @@ class DrillTest {
               reserve,
               lastResort,
               ineligible,
+              reserve.isEmpty() && !ineligible.isEmpty(),
               Map.of(),
               web.availability(),
               null);

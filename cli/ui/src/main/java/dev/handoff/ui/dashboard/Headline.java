@@ -81,7 +81,7 @@ record Headline(Level level, List<String> alerts, String title, List<String> not
   }
 
   private static Stream<IneligibleNode> fixableNodesIfNoBackup(GroupView group) {
-    return group.backups().isEmpty()
+    return group.lacksBackup()
         ? group.ineligible().stream().filter(ineligible -> !ineligible.remedies().isEmpty())
         : Stream.empty();
   }

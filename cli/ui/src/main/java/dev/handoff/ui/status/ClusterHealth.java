@@ -189,9 +189,7 @@ public record ClusterHealth(Level level, List<Problem> problems) {
               ProblemKind.SERVICE_WAITING,
               group.name() + ": " + waitReason));
     }
-    boolean cannotFailOver =
-        group.backups().isEmpty() && group.managed() && !group.ineligible().isEmpty();
-    return cannotFailOver
+    return group.lacksBackup()
         ? Optional.of(
             Problem.ofGroup(
                 group,

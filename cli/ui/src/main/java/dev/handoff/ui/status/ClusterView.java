@@ -13,6 +13,7 @@ import dev.handoff.events.Hold;
 import dev.handoff.events.IncidentSubject;
 import dev.handoff.events.ResourceReport.State;
 import dev.handoff.events.Warning;
+import dev.handoff.events.json.OmittedIfFalse;
 import dev.handoff.events.link.LinkReport;
 import dev.handoff.events.spec.Probe;
 import dev.handoff.events.spec.Score;
@@ -164,6 +165,7 @@ public record ClusterView(
    * @param lastResort an explanation for each backup that may be used for a failover but not for a
    *     switchover, by node name
    * @param ineligible the other nodes that cannot take over, with the reasons
+   * @param lacksBackup whether the spec expects the group to fail over, but no node can take over
    * @param unready why a node is not yet confirmed as ready to take over the group, by node name
    * @param availability whether the group is served
    * @param hold why the group is on hold, or null if it is not on hold
@@ -181,6 +183,7 @@ public record ClusterView(
       List<String> backups,
       Map<String, String> lastResort,
       List<IneligibleNode> ineligible,
+      @OmittedIfFalse boolean lacksBackup,
       Map<String, String> unready,
       ServiceStatus availability,
       @Nullable HoldView hold) {
@@ -220,6 +223,7 @@ public record ClusterView(
           backups,
           lastResort,
           ineligible,
+          lacksBackup,
           unready,
           new ServiceStatus(
               availability.state(), availability.node(), null, null, availability.outage()),

@@ -253,16 +253,15 @@ public final class StatusText {
 
   /** Lists the nodes that can take over, and why the others cannot. */
   private List<Row> buildBackupRows(GroupView group) {
-    int otherNodeCount = group.backups().size() + group.ineligible().size();
     if (group.owner() == null || !group.managed() || group.state() == GroupState.PARTIAL) {
       return List.of();
     }
     List<Row> backupRows = new ArrayList<>();
 
     if (group.backups().isEmpty()) {
-      String none = otherNodeCount == 0 ? "none: there is no other node" : "none";
+      String none = group.ineligible().isEmpty() ? "none: there is no other node" : "none";
       backupRows.add(
-          buildLabeledRow(otherNodeCount == 0 ? Mark.NONE : Mark.WARNING, "  backup", none));
+          buildLabeledRow(group.lacksBackup() ? Mark.WARNING : Mark.NONE, "  backup", none));
     } else if (!group.switchoverCandidates().isEmpty()) {
       String names = String.join(", ", group.switchoverCandidates());
       backupRows.add(buildLabeledRow(Mark.HEALTHY, "  backup", names + " can take over"));

@@ -130,6 +130,7 @@ public enum Views {
                           "httpd failed 2 of 2",
                           List.of("handoff cleanup front srv-lb01")),
                       new IneligibleNode("srv-lb02", "shut down", List.of())),
+                  true,
                   Map.of(),
                   ServiceStatus.notServed(null, "eip points to no node"),
                   null)),
@@ -243,6 +244,7 @@ public enum Views {
         reserve,
         Map.of(),
         ineligible,
+        reserve.isEmpty() && !ineligible.isEmpty(),
         Map.of(),
         switch (service) {
           case RUNNING -> ServiceStatus.served(owner);
@@ -270,6 +272,7 @@ public enum Views {
         group.backups(),
         Map.of(),
         group.ineligible(),
+        group.lacksBackup(),
         Map.of(),
         group.availability(),
         null);

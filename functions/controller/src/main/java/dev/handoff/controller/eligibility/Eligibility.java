@@ -16,12 +16,11 @@ import dev.handoff.events.GroupReport.Progress;
 import dev.handoff.events.ResourceReport;
 import dev.handoff.events.ResourceReport.State;
 import dev.handoff.events.SelfFencingState;
-import dev.handoff.events.spec.Constraint;
 import dev.handoff.events.spec.GroupSpec;
 import dev.handoff.events.spec.Monitor.OnFail;
-import dev.handoff.events.spec.Score;
 import dev.handoff.events.spec.Service;
 import dev.handoff.events.text.Kebab;
+import dev.handoff.placement.ForbiddenNodes;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -173,14 +172,10 @@ public record Eligibility(ClusterRecord record, GroupSpec group, Beat beat) {
   }
 
   /**
-   * Returns whether the spec forbids the group on the node, by a location constraint with a score
-   * of minus infinity. A forbidden node does not need to have the group's services installed.
+   * Returns whether the record's spec {@linkplain ForbiddenNodes forbids} the node for the group.
    */
   public static boolean isForbiddenBySpec(ClusterRecord record, GroupSpec group, String node) {
-    return record
-        .spec()
-        .constraints()
-        .contains(new Constraint.OnNode(group.name(), node, Score.MINUS_INFINITY));
+    return ForbiddenNodes.isForbidden(record.spec(), group, node);
   }
 
   /**

@@ -6,6 +6,7 @@ import dev.handoff.controller.record.RuntimeConstraint;
 import dev.handoff.controller.selection.Moves;
 import dev.handoff.controller.selection.PlacementPreview;
 import dev.handoff.controller.selection.Retries;
+import dev.handoff.controller.serving.Takeover;
 import dev.handoff.events.Hold;
 import dev.handoff.events.spec.GroupSpec;
 import dev.handoff.events.spec.Score;
@@ -32,16 +33,19 @@ final class WhatWouldMoveIt {
   private final GroupSpec group;
   private final Explanation explanation;
   private final @Nullable String targetNode;
+  private final Takeover takeover;
 
   WhatWouldMoveIt(
       PlacementPreview preview,
       GroupSpec group,
       Explanation explanation,
-      @Nullable String targetNode) {
+      @Nullable String targetNode,
+      Takeover takeover) {
     this.preview = preview;
     this.group = group;
     this.explanation = explanation;
     this.targetNode = targetNode;
+    this.takeover = takeover;
   }
 
   List<String> describeMoveTriggers(Instant now) {
@@ -93,6 +97,9 @@ final class WhatWouldMoveIt {
       if (!preview.describeLastResortBackups(group.name()).isEmpty()) {
         return List.of(
             "the loss of %s, or 'handoff move %s' after the cleanup".formatted(node, group.name()));
+      }
+      if (!takeover.candidates().isEmpty()) {
+        return List.of("the loss of " + node);
       }
       if (explanation.whole().nodes().stream()
           .anyMatch(other ->

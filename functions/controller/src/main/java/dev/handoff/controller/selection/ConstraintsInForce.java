@@ -9,10 +9,11 @@ import dev.handoff.events.spec.NodeSpec;
 import dev.handoff.events.spec.Rule;
 import dev.handoff.events.spec.Score;
 import dev.handoff.placement.AttributeCondition;
+import dev.handoff.placement.ForbiddenNodes;
 import dev.handoff.placement.PlacementConstraint;
 import dev.handoff.placement.PlacementConstraint.OnNode;
 import dev.handoff.placement.PlacementConstraint.Origin;
-import dev.handoff.placement.Unit;
+import dev.handoff.placement.SpecConversion;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -34,9 +35,22 @@ record ConstraintsInForce(
       }
     }
     record.constraints().stream()
-        .filter(c -> !isOverriddenByPin(c))
+        .filter(c -> !isOverriddenByPin(c) && !isMoveToForbiddenNode(c))
         .forEach(c -> converted.add(convertRuntimeConstraint(c)));
     return converted;
+  }
+
+  /**
+   * Returns whether a manual move names a node that the spec forbids. In an opt-in cluster, the
+   * move's score would otherwise count as a location that allows the node.
+   */
+  private boolean isMoveToForbiddenNode(RuntimeConstraint constraint) {
+    return constraint.kind().isMove()
+        && record
+            .spec()
+            .group(constraint.group())
+            .filter(group -> ForbiddenNodes.isForbidden(record.spec(), group, constraint.node()))
+            .isPresent();
   }
 
   /**
@@ -63,61 +77,13 @@ record ConstraintsInForce(
             .anyMatch(test -> record.pending().probes().contains(test.attribute()));
   }
 
-  /**
-   * Returns whether the dependent resource of a colocation influences where its primary resource
-   * runs. Unless the spec sets {@code influence}, only a critical resource does.
-   */
-  private boolean dependentInfluencesPrimary(Constraint.Colocation colocation) {
-    Boolean configured = colocation.influence();
-    return configured != null
-        ? configured
-        : record
-            .spec()
-            .groupOf(colocation.group())
-            .filter(group -> !group.name().equals(colocation.group()))
-            .map(group -> group.options(colocation.group()).critical())
-            .orElse(true);
-  }
-
   private PlacementConstraint convertSpecConstraint(String id, Constraint constraint) {
-    return switch (constraint) {
-      case Constraint.OnNode on -> OnNode.configured(id, on.group(), on.node(), on.score());
-      case Constraint.ByRule byRule ->
-          new PlacementConstraint.ByRule(
-              id, byRule.group(), restrictToReadableNodes(byRule.rule()), byRule.score());
-      case Constraint.Colocation colocation ->
-          new PlacementConstraint.Colocation(
-              id,
-              colocation.group(),
-              colocation.score().isInfinity() || colocation.score().isMinusInfinity()
-                  ? withoutOptionalServices(colocation.with())
-                  : colocation.with(),
-              colocation.score(),
-              dependentInfluencesPrimary(colocation));
-      case Constraint.Order order ->
-          new PlacementConstraint.Order(
-              id,
-              withoutOptionalServices(order.first()),
-              order.then(),
-              order.mandatory(),
-              order.isSymmetrical());
-    };
-  }
-
-  /**
-   * Returns the name that placement gets for a group or resource on which another depends. A
-   * dependency on a group needs the group's last resource, as in Pacemaker. If that resource is
-   * optional, the result names the last resource that is not, so that a failed optional service
-   * stops no other group.
-   */
-  private String withoutOptionalServices(String groupOrResource) {
-    return record
-        .spec()
-        .group(groupOrResource)
-        .filter(group -> group.isOptional(group.resources().getLast().name()))
-        .map(group ->
-            Unit.qualifiedName(group.name(), group.resourcesNeededByClients().getLast().name()))
-        .orElse(groupOrResource);
+    return SpecConversion.toPlacementConstraint(
+        record.spec(),
+        id,
+        constraint instanceof Constraint.ByRule(String group, Rule rule, Score score)
+            ? new Constraint.ByRule(group, restrictToReadableNodes(rule), score)
+            : constraint);
   }
 
   /**

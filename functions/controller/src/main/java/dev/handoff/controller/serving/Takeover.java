@@ -4,22 +4,24 @@ import dev.handoff.controller.selection.Retries;
 import dev.handoff.events.spec.SortedCopy;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Describes whether a group can fail over, and to which nodes. The status, the dashboard, {@code
  * handoff doctor}, alerts and the scheduled evaluation all report this result.
  *
+ * @param backup whether the group has a backup, regardless of maintenance or a hold
  * @param candidates the nodes other than the owner that can take over the whole group now
  * @param lastResort an explanatory sentence for each candidate that would be chosen only as a last
  *     resort, by node name
  * @param barred the nodes other than the owner that cannot take over
- * @param obstacle why the group cannot fail over, or null if it can. Also null if no failover is
- *     expected, because the spec has only one node, stops a resource or does not manage the group
+ * @param obstacle why the group cannot fail over, or null if it can or is not expected to
  * @param nextAttempt the next attempt on a node that past failures keep out while the owner is
  *     failing, or null if none is planned
  */
 public record Takeover(
+    Backup backup,
     List<String> candidates,
     Map<String, String> lastResort,
     List<Barred> barred,
@@ -27,7 +29,8 @@ public record Takeover(
     Retries.@Nullable Attempt nextAttempt) {
 
   /** The result for a group that has no backups, and is not expected to fail over. */
-  public static final Takeover NONE = new Takeover(List.of(), Map.of(), List.of(), null, null);
+  public static final Takeover NONE =
+      new Takeover(Backup.NOT_EXPECTED, List.of(), Map.of(), List.of(), null, null);
 
   /** The value of {@link #obstacle} if no other node can take over the group. */
   public static final String NO_CANDIDATE = "no other node can take over";
@@ -36,6 +39,33 @@ public record Takeover(
     candidates = List.copyOf(candidates);
     lastResort = SortedCopy.of(lastResort);
     barred = List.copyOf(barred);
+  }
+
+  /** Returns the reason of each node that cannot take over, in one line. */
+  public String describeBarredNodes() {
+    return barred.stream()
+        .map(bar -> bar.node() + ": " + bar.why())
+        .collect(Collectors.joining("; "));
+  }
+
+  /** Whether another node could take over a group. */
+  public enum Backup {
+    /**
+     * The spec expects no failover, because it allows the group on no other node, stops a resource
+     * or does not manage the group.
+     */
+    NOT_EXPECTED,
+    /** Another node can take over. */
+    AVAILABLE,
+    /** Another node is eligible, but the cloud is known to prevent a failover to each such node. */
+    BLOCKED_BY_CLOUD,
+    /** The spec allows the group on other nodes, but none of them is eligible. */
+    INELIGIBLE;
+
+    /** Returns whether the group should be able to fail over, but has no node to go to. */
+    public boolean isMissing() {
+      return this == BLOCKED_BY_CLOUD || this == INELIGIBLE;
+    }
   }
 
   /**

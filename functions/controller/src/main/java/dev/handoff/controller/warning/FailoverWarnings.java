@@ -1,17 +1,17 @@
 package dev.handoff.controller.warning;
 
-import dev.handoff.controller.eligibility.Eligibility;
 import dev.handoff.controller.liveness.ClusterLiveness;
 import dev.handoff.controller.record.ActiveWarning;
 import dev.handoff.controller.record.Assignment;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.controller.record.RequiredResources;
 import dev.handoff.controller.selection.PlacementPreview;
+import dev.handoff.controller.serving.Takeover;
+import dev.handoff.controller.serving.Takeovers;
 import dev.handoff.events.Notice;
 import dev.handoff.events.Warning;
 import dev.handoff.events.WarningKind;
 import dev.handoff.events.spec.GroupSpec;
-import dev.handoff.events.spec.NodeSpec;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -62,14 +62,10 @@ final class FailoverWarnings {
       return ActiveWarning.findRaised(record, WarningKind.CANNOT_FAIL_OVER, group.name())
           .map(ActiveWarning::warning);
     }
-    List<String> others =
-        record.spec().nodes().stream()
-            .map(NodeSpec::name)
-            .filter(node -> !node.equals(assignment.owner()))
-            .filter(node -> !Eligibility.isForbiddenBySpec(record, group, node))
-            .toList();
-    return others.isEmpty()
-            || others.stream().anyMatch(n -> getOrCreatePreview().couldTakeOver(group.name(), n))
+    // No heartbeat counts as overdue, because this evaluation has just judged each node's liveness.
+    // An obstacle in the cloud has its own warning, which names the fix.
+    return new Takeovers(record, getOrCreatePreview(), _ -> false).assessBackup(group)
+            != Takeover.Backup.INELIGIBLE
         ? Optional.empty()
         : Optional.of(
             Warning.of(

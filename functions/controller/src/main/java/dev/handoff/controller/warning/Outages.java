@@ -193,11 +193,15 @@ record Outages(ClusterRecord record, Serving serving, ClusterLiveness liveness) 
   /**
    * Returns whether every node is excluded from running the group by the spec, a standby or a ban.
    * Returns false if there are no nodes, because a pool that has lost all of its members is a real
-   * outage.
+   * outage. Also returns false for a new group that the spec allows nowhere, because no other alert
+   * reports that mistake.
    */
   private static boolean isExcludedFromAllNodes(ClusterRecord record, GroupSpec group) {
     List<NodeSpec> nodes = record.spec().nodes();
+    boolean isNew = record.group(group.name()).epoch() == 0;
     return !nodes.isEmpty()
+        && !(isNew
+            && nodes.stream().allMatch(n -> Eligibility.isForbiddenBySpec(record, group, n.name())))
         && nodes.stream()
             .allMatch(node -> Eligibility.isExcludedBySpecOrOperator(record, group, node.name()));
   }
