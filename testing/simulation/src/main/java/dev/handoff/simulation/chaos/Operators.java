@@ -11,7 +11,6 @@ import dev.handoff.events.spec.Lifetime;
 import dev.handoff.events.spec.Monitor;
 import dev.handoff.events.spec.NodeSpec;
 import dev.handoff.events.spec.Resource;
-import dev.handoff.events.spec.Score;
 import dev.handoff.events.spec.Service;
 import dev.handoff.simulation.node.Machine;
 import dev.handoff.simulation.world.SeededRandom;
@@ -144,11 +143,11 @@ final class Operators {
                       g.overlap(),
                       Map.of(),
                       null));
-      case 4 -> forbidden(spec, group);
+      case 4 -> BanSpelling.draw(random.fork("ban")).forbid(spec, group, spec.nodes());
       case 5 ->
           spec.groups().size() > 1
               ? withGroups(spec, g -> g.equals(group) ? null : g)
-              : forbidden(spec, group);
+              : BanSpelling.draw(random.fork("ban")).forbid(spec, group, spec.nodes());
       case 6 -> withGroups(spec, g -> with(g, Operators::withMistypedMonitors));
       default ->
           withGroups(
@@ -230,33 +229,12 @@ final class Operators {
         spec.constraints());
   }
 
-  private static ClusterSpec forbidden(ClusterSpec spec, GroupSpec group) {
-    List<Constraint> constraints = new ArrayList<>(spec.constraints());
-    spec.nodes()
-        .forEach(node ->
-            constraints.add(
-                new Constraint.OnNode(group.name(), node.name(), Score.MINUS_INFINITY)));
-    return copy(spec, spec.nodes(), spec.groups(), constraints);
-  }
-
   private static ClusterSpec copy(
       ClusterSpec spec,
       List<NodeSpec> nodes,
       List<GroupSpec> groups,
       List<Constraint> constraints) {
-    return new ClusterSpec(
-        spec.cluster(),
-        spec.beat(),
-        spec.selfFencing(),
-        spec.fence(),
-        spec.limits(),
-        spec.symmetric(),
-        nodes,
-        groups,
-        constraints,
-        spec.probes(),
-        spec.options(),
-        spec.topic(),
-        spec.pools());
+    return BanSpelling.withoutOrphanedBans(
+        spec.withNodesAndGroups(nodes, groups).withConstraints(constraints));
   }
 }

@@ -141,7 +141,9 @@ public final class ScenarioGenerator {
           SeededRandom its = random.fork("spec" + i);
           ClusterSpec plain = Specs.draw(settings, linked, "cluster" + i, provider, its);
           ClusterSpec spec = Specs.withOutsideChecks(plain, settings, its.fork("outside"));
-          return pooled ? Specs.withPool(spec, its.fork("pool")) : spec;
+          return pooled
+              ? Specs.withPool(spec, its.fork("pool"))
+              : Specs.withBan(spec, settings, its.fork("ban"));
         })
         .toList();
   }

@@ -32,6 +32,7 @@ final class SpecVariants {
   private static final String RENAMED = "-renamed";
 
   private BeatSpec beat;
+  private boolean symmetric;
   private SelfFencing selfFencing;
   private final ClusterSpec spec;
   private final List<NodeSpec> nodes;
@@ -42,6 +43,7 @@ final class SpecVariants {
   private SpecVariants(ClusterSpec spec) {
     this.spec = spec;
     beat = spec.beat();
+    symmetric = spec.symmetric();
     selfFencing = spec.selfFencing();
     nodes = new ArrayList<>(spec.nodes());
     groups = new ArrayList<>(spec.groups());
@@ -56,7 +58,7 @@ final class SpecVariants {
     if (random.chance(0.3)) {
       variant.change(random);
     }
-    return variant.build();
+    return BanSpelling.withoutOrphanedBans(variant.build());
   }
 
   /** Returns the spec with new names for the resources of one group, which takes two steps. */
@@ -64,7 +66,7 @@ final class SpecVariants {
     SpecVariants variant = new SpecVariants(spec);
     int index = random.below(spec.groups().size());
     variant.rename(index, spec.groups().get(index).name(), SpecVariants::renamed);
-    return variant.build();
+    return BanSpelling.withoutOrphanedBans(variant.build());
   }
 
   /** Returns a spec whose times no variant exceeds. */
@@ -141,6 +143,7 @@ final class SpecVariants {
             null));
     if (!name.equals(old.name())) {
       constraints.clear();
+      symmetric = true;
       constraints.add(Specs.prefer(name, nodes.getLast(), new Score(50)));
     }
   }
@@ -273,7 +276,7 @@ final class SpecVariants {
         selfFencing,
         spec.fence(),
         spec.limits(),
-        spec.symmetric(),
+        symmetric,
         nodes,
         groups.stream()
             .map(group -> Specs.canBeChecked(group, beat) ? group : group.withOutside(null))

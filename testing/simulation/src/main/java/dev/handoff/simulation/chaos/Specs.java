@@ -104,6 +104,14 @@ final class Specs {
     };
   }
 
+  /** Forbids a node for a group in some varied specs, if that leaves the group a backup. */
+  static ClusterSpec withBan(ClusterSpec spec, SettingsKind settings, SeededRandom random) {
+    return settings == SettingsKind.VARIED && spec.nodes().size() > 2 && random.chance(0.4)
+        ? BanSpelling.draw(random)
+            .forbid(spec, random.pick(spec.groups()), List.of(random.pick(spec.nodes())))
+        : spec;
+  }
+
   /** Gives some groups an outside check. Init writes one that only alerts. */
   static ClusterSpec withOutsideChecks(
       ClusterSpec spec, SettingsKind settings, SeededRandom random) {

@@ -440,6 +440,7 @@ final class EligibleTargetOnly implements Invariant {
           && ledger.spec().constraints().stream()
               .noneMatch(constraint ->
                   constraint instanceof Constraint.ByRule rule
+                      && !OperatorIntent.namesNode(rule.rule())
                       && ledger.intent().groupOf(rule.group()).equals(group.name()))
           && group.services().stream()
               .filter(service -> service.runs() == Service.Runs.EVERYWHERE)

@@ -64,7 +64,9 @@ public final class GatewayRules {
   private static Stream<Score> listRuleScores(ClusterSpec spec, GroupSpec group) {
     return spec.constraints().stream()
         .flatMap(constraint ->
-            constraint instanceof Constraint.ByRule rule && rule.group().equals(group.name())
+            constraint instanceof Constraint.ByRule rule
+                    && rule.group().equals(group.name())
+                    && !OperatorIntent.namesNode(rule.rule())
                 ? Stream.of(rule.score())
                 : Stream.empty());
   }

@@ -5,6 +5,7 @@ import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.Constraint;
 import dev.handoff.events.spec.GroupSpec;
 import dev.handoff.events.spec.Lifetime;
+import dev.handoff.events.spec.Rule;
 import dev.handoff.events.spec.Score;
 import java.util.List;
 import java.util.Objects;
@@ -101,9 +102,46 @@ public final class OperatorIntent {
         || isExcludedBySpec(group, node);
   }
 
-  /** Returns whether a location constraint with the score {@code -INFINITY} excludes the node. */
+  /**
+   * Returns whether the spec keeps the group off the node, in one of the ways that the simulation
+   * writes. It does not ask placement, whose answer the checkers verify.
+   */
   boolean isExcludedBySpec(String group, String node) {
-    return spec.constraints().contains(new Constraint.OnNode(group, node, Score.MINUS_INFINITY));
+    boolean isAllowed = spec.symmetric();
+    for (Constraint constraint : spec.constraints()) {
+      if (constraint instanceof Constraint.OnNode(String subject, String named, Score score)
+          && named.equals(node)
+          && groupOf(subject).equals(group)) {
+        if (score.isMinusInfinity()) {
+          return true;
+        }
+        isAllowed = true;
+      } else if (constraint instanceof Constraint.ByRule(String subject, Rule rule, Score score)
+          && subject.equals(group)
+          && selectsNode(rule, node)) {
+        if (score.isMinusInfinity()) {
+          return true;
+        }
+        isAllowed = true;
+      }
+    }
+    return !isAllowed;
+  }
+
+  /** Returns whether a rule asks for the node's name, or for an attribute that the node has. */
+  private boolean selectsNode(Rule rule, String node) {
+    return rule instanceof Rule.Compare test
+        && test.operator() == Rule.Operator.EQ
+        && test.value()
+            .equals(
+                test.attribute().equals("#uname")
+                    ? node
+                    : spec.node(node).map(n -> n.attributes().get(test.attribute())).orElse(null));
+  }
+
+  /** Returns whether a rule merely names a node, and so says nothing about the node's health. */
+  static boolean namesNode(Rule rule) {
+    return rule instanceof Rule.Compare test && test.attribute().equals("#uname");
   }
 
   /**

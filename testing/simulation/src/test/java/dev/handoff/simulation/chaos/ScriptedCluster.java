@@ -42,6 +42,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 
@@ -98,8 +99,14 @@ abstract class ScriptedCluster {
 
   /** Starts the machines, but applies nothing. */
   ClusterSpec boot(String yaml) {
+    return boot(yaml, UnaryOperator.identity());
+  }
+
+  /** Starts the machines of an edited spec, but applies nothing. */
+  ClusterSpec boot(String yaml, UnaryOperator<ClusterSpec> edit) {
     SpecResult read = SpecReader.read("spec", yaml);
-    ClusterSpec spec = assertInstanceOf(SpecResult.Valid.class, read, read::toString).spec();
+    ClusterSpec spec =
+        edit.apply(assertInstanceOf(SpecResult.Valid.class, read, read::toString).spec());
     history.add(new GroundTruth(spec));
     spec.addresses().forEach(cloud.addresses()::create);
     for (String node : spec.nodes().stream().map(NodeSpec::name).toList()) {
