@@ -97,6 +97,21 @@
       </exclusions>
     </dependency>
     <dependency>
+      <!-- Reads the function's event source mappings. -->
+      <groupId>software.amazon.awssdk</groupId>
+      <artifactId>lambda</artifactId>
+      <exclusions>
+        <exclusion>
+          <groupId>software.amazon.awssdk</groupId>
+          <artifactId>netty-nio-client</artifactId>
+        </exclusion>
+        <exclusion>
+          <groupId>software.amazon.awssdk</groupId>
+          <artifactId>apache5-client</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
       <!-- The interfaces that a Lambda entry point implements. -->
       <groupId>com.amazonaws</groupId>
       <artifactId>aws-lambda-java-core</artifactId>

@@ -406,11 +406,18 @@ Resources:
             Effect: Allow
             Action:
               - ec2:DescribeAddresses
+              - ec2:DescribeInstanceTypes
               - ec2:DescribeInstances
+              - ec2:DescribeNatGateways
               - ec2:DescribeNetworkInterfaces
               - ec2:DescribeRouteTables
+              - ec2:DescribeSubnets
             Resource:
               - "*"
+          - Sid: ListEventSources
+            Effect: Allow
+            Action: ["lambda:ListEventSourceMappings"]
+            Resource: ["*"]
           - Sid: MoveElasticIps
             Effect: Allow
             Action:
@@ -493,6 +500,14 @@ Resources:
             Condition:
               StringEquals: {"aws:ResourceTag/handoff": !Ref Name}
               "Null": {"aws:ResourceTag/aws:autoscaling:groupName": "false"}
+          - Sid: SeeStopProtection
+            Effect: Allow
+            Action: ["ec2:DescribeInstanceAttribute"]
+            Resource:
+              - !Sub "arn:${AWS::Partition}:ec2:${AWS::Region}:${AWS::AccountId}:instance/*"
+            Condition:
+              StringEquals: {"aws:ResourceTag/handoff": !Ref Name}
+              "Null": {"aws:ResourceTag/aws:autoscaling:groupName": "true"}
 
   PoolsPolicy:
     Type: AWS::IAM::Policy

@@ -129,7 +129,7 @@ final class TestInstallation implements AutoCloseable {
             DynamoDbLocalServer.ACCOUNT,
             tables,
             new AwsSettings.Endpoints(
-                DynamoDbLocalServer.shared().endpoint(), nowhere, nowhere, nowhere));
+                DynamoDbLocalServer.shared().endpoint(), nowhere, nowhere, nowhere, nowhere));
     String key = settings.instanceArn(String.valueOf(spec.node(name).orElseThrow().instance()));
     return new FakeNode(dynamoDb, new Tables(tables), key, spec, name);
   }

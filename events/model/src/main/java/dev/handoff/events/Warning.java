@@ -16,7 +16,8 @@ import org.jspecify.annotations.Nullable;
  * @param group the affected group, or null if the whole cluster or node is affected
  * @param resource the affected service or address, or null if no specific resource is affected
  * @param node the affected node, or null if no specific node is affected
- * @param detail the reason, as one line of at most 400 characters, which may be empty
+ * @param detail the reason, as one line of at most {@link #MAX_DETAIL} characters, which may be
+ *     empty
  * @param mild whether the {@linkplain WarningDefinition.MildCase mild case} applies, which has a
  *     longer delay or a lower severity
  * @param about for {@code flapping}, the subject of the recurring {@link Incident}. For {@code
@@ -33,11 +34,14 @@ public record Warning(
     @OmittedIfFalse boolean mild,
     @Nullable IncidentSubject about) {
 
+  /** The maximum length of a detail. A longer one is cut. */
+  public static final int MAX_DETAIL = 400;
+
   private static final Pattern PLACEHOLDER =
       Pattern.compile("\\{(group|resource|node|about|detail)}");
 
   public Warning {
-    detail = PlainText.line(detail, 400);
+    detail = PlainText.line(detail, MAX_DETAIL);
   }
 
   /** Returns a warning that has the usual severity of its kind, and refers to no other incident. */

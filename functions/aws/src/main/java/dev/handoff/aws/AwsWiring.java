@@ -12,6 +12,7 @@ import dev.handoff.aws.ec2.Ec2Calls;
 import dev.handoff.aws.ec2.Ec2Fence;
 import dev.handoff.aws.ec2.Ec2Pools;
 import dev.handoff.aws.ec2.Ec2Timeouts;
+import dev.handoff.aws.preflight.AwsInspection;
 import dev.handoff.aws.sns.SnsNotifier;
 import dev.handoff.controller.evaluation.Ports;
 import dev.handoff.controller.port.AttemptTimeout;
@@ -20,6 +21,7 @@ import dev.handoff.controller.port.Time;
 import dev.handoff.dispatch.Dispatcher;
 import dev.handoff.dispatch.EventLog;
 import dev.handoff.dispatch.Metrics;
+import dev.handoff.dispatch.ScheduledChecks;
 import dev.handoff.dispatch.SystemTime;
 import io.micronaut.context.annotation.Bean;
 import io.micronaut.context.annotation.Factory;
@@ -139,9 +141,13 @@ final class AwsWiring {
   }
 
   @Singleton
-  LambdaResponder responder(Ports ports, Ec2Calls ec2, AwsSettings settings, Metrics metrics) {
+  LambdaResponder responder(
+      Ports ports, Ec2Calls ec2, AwsClients clients, AwsSettings settings, Metrics metrics) {
     DryRuns dryRuns = new DryRuns(ec2, settings.tables());
-    return new LambdaResponder(
-        new Dispatcher(ports, dryRuns::checkPermissions, dryRuns::checkFailover, metrics));
+    var reads =
+        new Ec2Calls(clients.ec2(AttemptTimeout.LONGEST), Ec2Timeouts.DEFAULT, ports.time());
+    var inspection = new AwsInspection(reads, clients::lambda, settings.tables());
+    var checks = new ScheduledChecks(ports.store(), dryRuns::checkFailover, inspection);
+    return new LambdaResponder(new Dispatcher(ports, dryRuns::checkPermissions, checks, metrics));
   }
 }

@@ -41,7 +41,7 @@ public final class Dispatcher {
 
   private final Ports ports;
   private final Function<ClusterSpec, List<Permission>> permissionCheck;
-  private final PermissionWatch permissionWatch;
+  private final ScheduledChecks scheduledChecks;
   private final Metrics metrics;
 
   /** Creates a dispatcher without metrics. */
@@ -49,10 +49,10 @@ public final class Dispatcher {
     this(ports, permissionCheck, Metrics.NONE);
   }
 
-  /** Creates a dispatcher whose scheduled runs do not check permissions with dry runs. */
+  /** Creates a dispatcher whose scheduled runs do not check the cloud. */
   public Dispatcher(
       Ports ports, Function<ClusterSpec, List<Permission>> permissionCheck, Metrics metrics) {
-    this(ports, permissionCheck, PermissionWatch.DryRun.NONE, metrics);
+    this(ports, permissionCheck, ScheduledChecks.none(ports.store()), metrics);
   }
 
   /**
@@ -60,15 +60,15 @@ public final class Dispatcher {
    *
    * @param permissionCheck asks the cloud which of a spec's calls it would permit, for {@code
    *     handoff doctor}
-   * @param scheduledDryRun the dry runs with which scheduled runs detect lost permissions
+   * @param scheduledChecks the checks with which scheduled runs detect changes in the cloud
    * @param metrics receives the metrics at the end of each invocation
    */
   public Dispatcher(
       Ports ports,
       Function<ClusterSpec, List<Permission>> permissionCheck,
-      PermissionWatch.DryRun scheduledDryRun,
+      ScheduledChecks scheduledChecks,
       Metrics metrics) {
-    this.permissionWatch = new PermissionWatch(ports.store(), scheduledDryRun);
+    this.scheduledChecks = scheduledChecks;
     this.ports = ports;
     this.permissionCheck = permissionCheck;
     this.metrics = metrics;
@@ -115,13 +115,21 @@ public final class Dispatcher {
             "held",
             summary.clustersOnHold()));
     observer.accept(summary);
-    permissionWatch.checkDueClusters(summary.outcomes().values(), ports.time().now(), log);
+    checkCloud(summary, log);
     if (!summary.failures().isEmpty()) {
       throw new EvaluationsFailedException(summary.failures(), clusters.size());
     }
     JsonObject reply = new JsonObject();
     reply.addProperty("evaluated", clusters.size());
     return reply.toString();
+  }
+
+  /**
+   * Makes the {@link ScheduledChecks} for the clusters of a periodic evaluation. They come last, so
+   * that they delay no evaluation.
+   */
+  public void checkCloud(EvaluationSummary evaluated, EventLog log) {
+    scheduledChecks.checkDueClusters(evaluated.outcomes().values(), ports.time().now(), log);
   }
 
   /**

@@ -73,6 +73,7 @@ record FunctionResponder(
     EvaluationSummary summary = dispatcher.evaluate(request.clusters(), request.trigger(), log);
     if (request.trigger() == Trigger.SCHEDULE) {
       healthReporter.accept(summary, log);
+      dispatcher.checkCloud(summary, log);
     }
     if (!summary.failures().isEmpty()) {
       throw new EvaluationsFailedException(summary.failures(), request.clusters().size());

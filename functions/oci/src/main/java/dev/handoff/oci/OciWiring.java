@@ -5,6 +5,8 @@ import dev.handoff.controller.evaluation.Ports;
 import dev.handoff.controller.port.ClusterStore;
 import dev.handoff.controller.port.Time;
 import dev.handoff.dispatch.Dispatcher;
+import dev.handoff.dispatch.Metrics;
+import dev.handoff.dispatch.ScheduledChecks;
 import dev.handoff.dispatch.SystemTime;
 import dev.handoff.oci.attempt.OciTimeouts;
 import dev.handoff.oci.attempt.RetryingCaller;
@@ -15,6 +17,7 @@ import dev.handoff.oci.compute.OciFence;
 import dev.handoff.oci.monitoring.HealthMetrics;
 import dev.handoff.oci.network.DryRunUpdates;
 import dev.handoff.oci.network.OciAddresses;
+import dev.handoff.oci.network.OciInspection;
 import dev.handoff.oci.notifications.OciNotifier;
 import dev.handoff.oci.objectstorage.Bucket;
 import dev.handoff.oci.objectstorage.NodeObjects;
@@ -83,7 +86,12 @@ final class OciWiring {
             ports,
             spec ->
                 new DryRunUpdates(clients.virtualNetwork(), clients.compute(), time)
-                    .checkPermissions(spec)),
+                    .checkPermissions(spec),
+            new ScheduledChecks(
+                ports.store(),
+                ScheduledChecks.DryRun.NONE,
+                new OciInspection(clients::virtualNetwork, time)),
+            Metrics.NONE),
         accepted,
         new HealthMetrics(clients, time)::post);
   }

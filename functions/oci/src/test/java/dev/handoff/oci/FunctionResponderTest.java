@@ -22,7 +22,9 @@ import dev.handoff.dispatch.DoctorReport;
 import dev.handoff.dispatch.EvaluationSummary;
 import dev.handoff.dispatch.EvaluationsFailedException;
 import dev.handoff.dispatch.EventLog;
+import dev.handoff.dispatch.Metrics;
 import dev.handoff.dispatch.OperatorEvent;
+import dev.handoff.dispatch.ScheduledChecks;
 import dev.handoff.events.OperatorCommand;
 import dev.handoff.events.json.Json;
 import java.util.ArrayList;
@@ -36,6 +38,7 @@ class FunctionResponderTest {
   private static final FunctionEvent DOCTOR = new FunctionEvent.Doctor();
 
   private final FaultyClusterStore store = new FaultyClusterStore();
+  private final List<String> inspected = Collections.synchronizedList(new ArrayList<>());
   private final Dispatcher dispatcher =
       new Dispatcher(
           Ports.withoutPools(
@@ -46,7 +49,15 @@ class FunctionResponderTest {
               new MemoryNotifier(),
               new MemoryFence(),
               new VirtualTime(Samples.NOON)),
-          spec -> List.of());
+          _ -> List.of(),
+          new ScheduledChecks(
+              store,
+              ScheduledChecks.DryRun.NONE,
+              spec -> {
+                inspected.add(spec.cluster());
+                return List.of();
+              }),
+          Metrics.NONE);
   private final List<EvaluationSummary> reported = new ArrayList<>();
   private final FunctionResponder responder =
       new FunctionResponder(
@@ -74,6 +85,17 @@ class FunctionResponderTest {
     responder.handleEvent(FunctionEvent.parse("{\"tick\": {\"cluster\": \"one\"}}"), log);
     responder.handleEvent(new FunctionEvent.Schedule(), log);
     assertEquals(2, reported.size());
+  }
+
+  @Test
+  void onlyPeriodicCallsInspectTheCloud() throws Exception {
+    apply("one");
+    apply("two");
+
+    responder.handleEvent(beats("two"), log);
+    responder.handleEvent(FunctionEvent.parse("{\"tick\": {\"cluster\": \"one\"}}"), log);
+
+    assertEquals(List.of("one"), inspected);
   }
 
   @Test

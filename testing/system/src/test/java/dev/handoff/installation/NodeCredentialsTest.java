@@ -97,7 +97,12 @@ class NodeCredentialsTest {
   void startsANode() throws IOException {
     controller = server.client("handoff");
     Endpoints endpoints =
-        new Endpoints(server.endpoint(), server.endpoint(), server.endpoint(), server.endpoint());
+        new Endpoints(
+            server.endpoint(),
+            server.endpoint(),
+            server.endpoint(),
+            server.endpoint(),
+            server.endpoint());
     channel =
         new DynamoDbNodeChannel(
             controller,

@@ -78,6 +78,8 @@ class PolicyTest {
               Request.of("dynamodb:GetRecords", OTHERS + "/stream/1"),
               Request.of("dynamodb:UpdateTable", STREAM),
               Request.of("ec2:RunInstances", "*"),
+              ours("ec2:DescribeInstanceAttribute", INSTANCE),
+              Request.of("lambda:UpdateEventSourceMapping", "*"),
               Request.of("ec2:AuthorizeSecurityGroupIngress", "*"),
               associate("another", "handoff"),
               associate("handoff", "another"),
@@ -100,8 +102,14 @@ class PolicyTest {
 
   private static final Expected FENCE_MAY =
       new Expected(
-          List.of(ofAGroup("ec2:TerminateInstances", INSTANCE, "handoff")),
           List.of(
+              ofAGroup("ec2:TerminateInstances", INSTANCE, "handoff"),
+              ours("ec2:DescribeInstanceAttribute", INSTANCE)),
+          List.of(
+              Request.tagged("ec2:DescribeInstanceAttribute", INSTANCE, "handoff", "another"),
+              ofAGroup("ec2:DescribeInstanceAttribute", INSTANCE, "handoff"),
+              ours("ec2:DescribeInstanceAttribute", AWS.formatted("ec2") + "fleet/x"),
+              ours("ec2:ModifyInstanceAttribute", INSTANCE),
               ofAGroup("ec2:TerminateInstances", INSTANCE, "another"),
               ofAGroup("ec2:TerminateInstances", AWS.formatted("ec2") + "fleet/x", "handoff"),
               ofAGroup("ec2:RebootInstances", INSTANCE, "handoff"),

@@ -51,7 +51,7 @@ public final class StoredCluster implements AutoCloseable {
             DynamoDbLocalServer.REGION,
             DynamoDbLocalServer.ACCOUNT,
             installation,
-            new AwsSettings.Endpoints(endpoint, endpoint, endpoint, endpoint));
+            new AwsSettings.Endpoints(endpoint, endpoint, endpoint, endpoint, endpoint));
     client = DynamoDbLocalServer.shared().client(installation);
     store = new DynamoDbClusterStore(client, new Tables(installation));
     channel = new DynamoDbNodeChannel(client, settings, new SystemTime());

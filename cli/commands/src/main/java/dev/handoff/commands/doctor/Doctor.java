@@ -65,7 +65,7 @@ public final class Doctor {
     for (ClusterSpec spec : specs) {
       Preflight preflight = installation.preflight(spec, List.of());
       NetworkChecks.checkAddresses(spec, preflight).forEach(results);
-      FallbackChecks.checkFallbackRoutes(spec, installation.ec2()).forEach(results);
+      NetworkChecks.checkFallbacks(spec, installation.ec2()).forEach(results);
       String okMessage = "each node has a route to DynamoDB that does not move";
       NetworkChecks.fromFindings(
               spec, "store", preflight.network().storeAccessFindings(), okMessage)

@@ -1,11 +1,11 @@
 package dev.handoff.commands.doctor;
 
+import dev.handoff.aws.preflight.EventSources;
 import dev.handoff.commands.installation.AwsDeployment;
 import dev.handoff.commands.installation.InvocationResult;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import software.amazon.awssdk.awscore.exception.AwsServiceException;
 import software.amazon.awssdk.core.exception.SdkException;
@@ -97,42 +97,9 @@ record FunctionChecks(AwsDeployment deployment, LambdaClient lambda, @Nullable S
 
   static Check checkEventSources(
       AwsDeployment deployment, List<EventSourceMappingConfiguration> mappings) {
-    String stream = ":table/" + deployment.tables() + "-nodes/stream/";
-    var nodesTableMappings =
-        mappings.stream()
-            .filter(each -> String.valueOf(each.eventSourceArn()).contains(stream))
-            .toList();
-    if (nodesTableMappings.isEmpty()) {
-      return Check.fail(
-          STREAM_AREA,
-          "no event source connects the nodes table to the function: urgent heartbeats "
-              + "trigger nothing",
-          "deploy again");
-    }
-    var source = nodesTableMappings.getFirst();
-    String state = Objects.toString(source.state(), "");
-    String lastResult = Objects.toString(source.lastProcessingResult(), "");
-    // Check the last processing result as well as the state, because an event source stays enabled
-    // even if every delivery fails. Failovers would then have to wait for the next scheduled
-    // evaluation.
-    if (lastResult.startsWith("PROBLEM")) {
-      return Check.fail(
-          STREAM_AREA,
-          "urgent heartbeats do not reach the function: " + lastResult,
-          "read the log "
-              + LOG_GROUP_PREFIX
-              + deployment.functionName()
-              + ", and check that the function's role may read the stream; the next urgent heartbeat that arrives clears this");
-    }
-    return state.equals("Enabled") || state.isEmpty()
-        ? Check.ok(
-            STREAM_AREA,
-            "urgent heartbeats reach the function"
-                + (lastResult.isEmpty() ? "" : ": " + lastResult))
-        : Check.fail(
-            STREAM_AREA,
-            "the event source is " + state + " " + lastResult,
-            "aws lambda update-event-source-mapping --enabled --uuid " + source.uuid());
+    return EventSources.findProblem(deployment.tables(), mappings)
+        .map(finding -> Check.fail(STREAM_AREA, finding.problem(), finding.remedy()))
+        .orElseGet(() -> Check.ok(STREAM_AREA, "urgent heartbeats reach the function"));
   }
 
   private String describePermissionFix() {

@@ -1,5 +1,7 @@
 package dev.handoff.commands.doctor;
 
+import dev.handoff.aws.ec2.Ec2Calls;
+import dev.handoff.aws.preflight.FallbackGateways;
 import dev.handoff.dispatch.preflight.NetworkFinding;
 import dev.handoff.dispatch.preflight.Preflight;
 import dev.handoff.events.spec.ClusterSpec;
@@ -16,6 +18,20 @@ final class NetworkChecks {
             ? "it has no cloud addresses"
             : "its addresses can be moved to every node";
     return fromFindings(spec, "network", preflight.findings(spec), okMessage);
+  }
+
+  /** Returns one result for each route that has a fallback NAT gateway. */
+  static List<Check> checkFallbacks(ClusterSpec spec, Ec2Calls ec2) {
+    return spec.groups().stream()
+        .flatMap(group -> group.fallbackRoutes().stream())
+        .map(route ->
+            fromFindings(
+                spec,
+                "network",
+                FallbackGateways.findProblem(spec, route, ec2).stream().toList(),
+                FallbackGateways.describe(route, "is available")))
+        .flatMap(List::stream)
+        .toList();
   }
 
   /**

@@ -9,7 +9,7 @@ import dev.handoff.aws.ec2.Ec2Addresses;
 import dev.handoff.aws.ec2.Ec2Calls;
 import dev.handoff.aws.ec2.Ec2Pools;
 import dev.handoff.aws.ec2.Ec2Timeouts;
-import dev.handoff.commands.network.Ec2Network;
+import dev.handoff.aws.preflight.Ec2Network;
 import dev.handoff.controller.port.Addresses;
 import dev.handoff.controller.port.ClusterStore;
 import dev.handoff.controller.port.Journal;

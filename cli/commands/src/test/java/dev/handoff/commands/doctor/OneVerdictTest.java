@@ -15,7 +15,9 @@ import dev.handoff.controller.serving.Serving;
 import dev.handoff.dispatch.Dispatcher;
 import dev.handoff.dispatch.EventLog;
 import dev.handoff.dispatch.Metrics;
-import dev.handoff.dispatch.PermissionWatch.Findings;
+import dev.handoff.dispatch.ScheduledChecks;
+import dev.handoff.dispatch.ScheduledChecks.Findings;
+import dev.handoff.dispatch.preflight.NetworkFinding;
 import dev.handoff.events.JournalEntry;
 import dev.handoff.events.OperatorCommand;
 import dev.handoff.events.spec.Constraint;
@@ -41,6 +43,7 @@ final class OneVerdictTest {
 
   private final List<DeniedCall> denied = new ArrayList<>();
   private final List<String> sourceChecked = new ArrayList<>();
+  private final List<NetworkFinding> findings = new ArrayList<>();
   private final List<String> log = Collections.synchronizedList(new ArrayList<>());
 
   @ParameterizedTest
@@ -195,7 +198,9 @@ final class OneVerdictTest {
   void aSourceCheckOnAnyNodeDegradesTheStatusAndNamesTheFix(String node, boolean advisesMove)
       throws ClusterClientException {
     SimulatedCluster cluster = SimulatedCluster.after("routed");
-    sourceChecked.add(cluster.spec().node(node).orElseThrow().networkInterface());
+    String eni = String.valueOf(cluster.spec().node(node).orElseThrow().networkInterface());
+    sourceChecked.add(eni);
+    findings.add(NetworkFinding.fail(NetworkFinding.Check.SOURCE_CHECK, eni, "it is on", ""));
 
     schedule(cluster, 1);
 
@@ -203,6 +208,21 @@ final class OneVerdictTest {
     assertTrue(status.startsWith("Cluster cluster-1: DEGRADED"), status);
     assertTrue(status.contains("source_dest_check = false"), status);
     assertEquals(advisesMove, status.contains("handoff move web"), status);
+  }
+
+  @Test
+  void aFailedCheckOfTheCloudDegradesTheStatusAndNamesTheFix() throws ClusterClientException {
+    SimulatedCluster cluster = SimulatedCluster.after("first-start");
+    findings.add(
+        NetworkFinding.fail(
+                NetworkFinding.Check.RESOURCES, "eni-b", "eni-b is detached", "attach it")
+            .withNode("node-b"));
+
+    schedule(cluster, 1);
+
+    String status = String.join(" ", StatusText.lines(new SimulatedClient(cluster).status()));
+    assertTrue(status.startsWith("Cluster cluster-1: DEGRADED"), status);
+    assertTrue(status.contains("eni-b is detached; fix: attach it"), status);
   }
 
   @Test
@@ -259,7 +279,10 @@ final class OneVerdictTest {
         new Dispatcher(
             cluster.ports(),
             _ -> List.of(),
-            _ -> Optional.of(new Findings(denied, sourceChecked, List.of())),
+            new ScheduledChecks(
+                cluster.ports().store(),
+                _ -> Optional.of(new Findings(denied, sourceChecked, List.of())),
+                _ -> findings),
             Metrics.NONE);
     for (int i = 0; i < minutes; i++) {
       cluster.passAMinute();

@@ -10,6 +10,7 @@ import software.amazon.awssdk.http.SdkHttpClient;
 import software.amazon.awssdk.services.autoscaling.AutoScalingClient;
 import software.amazon.awssdk.services.dynamodb.DynamoDbClient;
 import software.amazon.awssdk.services.ec2.Ec2Client;
+import software.amazon.awssdk.services.lambda.LambdaClient;
 import software.amazon.awssdk.services.sns.SnsClient;
 
 /**
@@ -70,6 +71,15 @@ public final class AwsClients {
             AutoScalingClient.builder(),
             CallLimits.singleAttempt(ATTEMPT_TIMEOUT),
             settings.endpoints().autoScaling())
+        .build();
+  }
+
+  /** Returns a Lambda client that never retries, because only the scheduled checks use it. */
+  public LambdaClient lambda() {
+    return configureClient(
+            LambdaClient.builder(),
+            CallLimits.singleAttempt(CALL_TIMEOUT),
+            settings.endpoints().lambda())
         .build();
   }
 

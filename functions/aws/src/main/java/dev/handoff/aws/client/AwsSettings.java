@@ -23,16 +23,21 @@ public record AwsSettings(Region region, String account, String tables, Endpoint
    * endpoint.
    */
   public record Endpoints(
-      @Nullable URI dynamoDb, @Nullable URI ec2, @Nullable URI sns, @Nullable URI autoScaling) {
+      @Nullable URI dynamoDb,
+      @Nullable URI ec2,
+      @Nullable URI sns,
+      @Nullable URI autoScaling,
+      @Nullable URI lambda) {
 
-    public static final Endpoints DEFAULTS = new Endpoints(null, null, null, null);
+    public static final Endpoints DEFAULTS = new Endpoints(null, null, null, null, null);
   }
 
   /**
    * Reads the settings from the function's environment variables: {@code AWS_REGION}, {@code
    * HANDOFF_ACCOUNT}, {@code HANDOFF_TABLES} (by default {@code handoff}). Endpoints can be
    * overridden with the SDK's standard variables {@code AWS_ENDPOINT_URL} and {@code
-   * AWS_ENDPOINT_URL_DYNAMODB}, {@code …_EC2}, {@code …_SNS}, {@code …_AUTO_SCALING}.
+   * AWS_ENDPOINT_URL_DYNAMODB}, {@code …_EC2}, {@code …_SNS}, {@code …_AUTO_SCALING}, {@code
+   * …_LAMBDA}.
    *
    * @throws IllegalArgumentException if a variable is missing or invalid
    */
@@ -50,7 +55,8 @@ public record AwsSettings(Region region, String account, String tables, Endpoint
             readEndpointOverride(environment, "DYNAMODB"),
             readEndpointOverride(environment, "EC2"),
             readEndpointOverride(environment, "SNS"),
-            readEndpointOverride(environment, "AUTO_SCALING")));
+            readEndpointOverride(environment, "AUTO_SCALING"),
+            readEndpointOverride(environment, "LAMBDA")));
   }
 
   /**

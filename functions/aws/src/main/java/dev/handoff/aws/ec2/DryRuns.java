@@ -7,7 +7,7 @@ import dev.handoff.controller.record.PoolMember;
 import dev.handoff.dispatch.Parallel;
 import dev.handoff.dispatch.Permission;
 import dev.handoff.dispatch.Permission.Decision;
-import dev.handoff.dispatch.PermissionWatch.Findings;
+import dev.handoff.dispatch.ScheduledChecks.Findings;
 import dev.handoff.dispatch.address.AddressKind;
 import dev.handoff.dispatch.address.AddressKind.RetryMode;
 import dev.handoff.dispatch.address.ChangeResult;

@@ -21,6 +21,6 @@ public final class LocalSettings {
         DynamoDbLocalServer.REGION,
         DynamoDbLocalServer.ACCOUNT,
         tables,
-        new Endpoints(endpoint, nowhere, nowhere, nowhere));
+        new Endpoints(endpoint, nowhere, nowhere, nowhere, nowhere));
   }
 }

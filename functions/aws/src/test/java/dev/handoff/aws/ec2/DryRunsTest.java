@@ -11,7 +11,7 @@ import dev.handoff.controller.record.DeniedCall;
 import dev.handoff.controller.record.Phase;
 import dev.handoff.dispatch.Permission;
 import dev.handoff.dispatch.Permission.Decision;
-import dev.handoff.dispatch.PermissionWatch.Findings;
+import dev.handoff.dispatch.ScheduledChecks.Findings;
 import dev.handoff.dispatch.SystemTime;
 import dev.handoff.events.spec.Address;
 import dev.handoff.events.spec.ClusterSpec;

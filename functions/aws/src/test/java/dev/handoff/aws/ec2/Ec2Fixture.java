@@ -95,7 +95,7 @@ public final class Ec2Fixture implements AutoCloseable {
         DynamoDbLocalServer.REGION,
         DynamoDbLocalServer.ACCOUNT,
         "none",
-        new Endpoints(nowhere, endpoint, endpoint, endpoint));
+        new Endpoints(nowhere, endpoint, endpoint, endpoint, endpoint));
   }
 
   /** Returns the client that the function would use for this server. */

@@ -36,9 +36,9 @@ final class Runbook {
           handoff apply cluster.yaml
       2. If you had banned nodes, put nodes on standby or turned on maintenance mode, run those commands again.
       # source-check-on
-      1. Turn the check off with the 'aws' command under 'Why' in the email. 'handoff doctor' prints the same command.
+      1. Turn the check off with the command under 'Why' in the email. 'handoff doctor' prints the same command.
       2. If the email says 'It is the owner', and you cannot turn the check off at once, run 'handoff status'. If it shows a backup that can take over, run 'handoff move GROUP'.
-      3. If Terraform manages the node, set 'source_dest_check = false' on its 'aws_instance' or 'aws_network_interface'. Otherwise Terraform will turn the check on again.
+      3. If Terraform manages the node, set 'source_dest_check = false' on its 'aws_instance' or 'aws_network_interface', or on Oracle Cloud 'skip_source_dest_check = true' on its VNIC. Otherwise Terraform will turn the check on again.
       4. If a switchover to NODE was refused in the meantime, clear that refusal:
           handoff cleanup GROUP
       # address-contested
@@ -65,6 +65,10 @@ final class Runbook {
       2. Save the output of 'handoff history --json', and send it with a bug report.
       3. If the group keeps moving, pause Handoff with the following command. Then move the address in the cloud console, and the services on the nodes. When maintenance ends, Handoff adopts the node that has the address and runs the services.
           handoff maintenance on
+      # cloud-check-failed
+      1. Carry out the fix that the alert names. If Terraform manages the resource, change it there, or its next run undoes the fix.
+      2. Repeat the checks. The warning ends within two minutes of the repair.
+          handoff doctor
       # unknown-event
       1. Look the event up in the manual of the later version, and check the cluster:
           handoff status

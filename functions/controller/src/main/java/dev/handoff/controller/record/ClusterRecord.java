@@ -443,6 +443,25 @@ public record ClusterRecord(
         .map(networkInterface -> new SourceCheck(node, networkInterface));
   }
 
+  /** Returns the first check of the cloud that has failed for a node, or empty if none has. */
+  public Optional<CloudFinding> findCloudFinding(String node) {
+    return observations.cloudFindings().stream()
+        .filter(finding -> node.equals(finding.node()))
+        .findFirst();
+  }
+
+  /**
+   * Returns whether the schedule's checks of the cloud have found a fault of this node that
+   * concerns the group: a finding, a source/destination check, or a denied move of an address to
+   * it.
+   */
+  public boolean isDoubtedFor(GroupSpec group, String node) {
+    return findCloudFinding(node).isPresent()
+        || findSourceCheck(group, node).isPresent()
+        || deniedCalls(group, node).stream()
+            .anyMatch(call -> call.address() != null && call.node() != null);
+  }
+
   /**
    * Returns a copy that records the controller's version, so that {@code handoff status} can
    * compare the beacons' versions with it.

@@ -6,8 +6,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A call that a failover needs, and that the cloud has denied in a dry run, or would deny for lack
- * of a tag. Placement ignores the denial, because the permission may be restored by the time the
- * call is made.
+ * of a tag. A failover is still tried, because the permission may be restored by the time the call
+ * is made.
  *
  * @param address the name of the address that the call would move, or null if the call would power
  *     the node off

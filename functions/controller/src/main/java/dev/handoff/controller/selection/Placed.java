@@ -25,7 +25,12 @@ record Placed(
   static Placed of(ClusterRecord inputRecord, ClusterLiveness liveness, Instant now) {
     ClusterRecord effectiveRecord = Moves.resolveConstraints(inputRecord, liveness, now);
     PlacementProblem problem = LastResort.buildPlacementProblem(effectiveRecord, liveness, now);
-    return new Placed(inputRecord, effectiveRecord, problem, Placement.place(problem));
+    return LastChoice.avoidDoubtedNodes(
+        new Placed(inputRecord, effectiveRecord, problem, Placement.place(problem)));
+  }
+
+  Placed withResult(PlacementResult other) {
+    return new Placed(inputRecord, effectiveRecord, problem, other);
   }
 
   UnitPlacement placementOf(GroupSpec group) {

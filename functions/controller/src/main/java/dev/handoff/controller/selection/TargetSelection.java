@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Chooses the best node for each group, and the cause to report if the group has to move.
  *
- * <p>Five layers of rules can override the placement scores. Each runs placement, with all layers
+ * <p>Six layers of rules can override the placement scores. Each runs placement, with all layers
  * below it, on an altered copy of the record. Layers higher in this list take precedence:
  *
  * <ol>
@@ -39,6 +39,7 @@ import org.jspecify.annotations.Nullable;
  *       and the move stops no other group. This does not apply if the group must leave its owner.
  *   <li>{@link SelfFencedOwners}: a group that self-fencing has stopped restarts on a node that has
  *       kept its contact with the store, if that harms no other group.
+ *   <li>{@link LastChoice}: a group that moves avoids a node that has failed a check of the cloud.
  *   <li>{@link Moves#resolveConstraints}: a manual move, a drain, a failed outside check or a
  *       refusal by the cloud applies only while the group can run elsewhere. Bans and drains are
  *       ignored on the node to which a group is pinned after a failed switchover; see {@link

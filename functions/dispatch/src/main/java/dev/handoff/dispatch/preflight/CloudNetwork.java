@@ -48,6 +48,19 @@ public record CloudNetwork(
     credentialFindings = List.copyOf(credentialFindings);
   }
 
+  public CloudNetwork withStoreAccessFindings(List<NetworkFinding> found) {
+    return new CloudNetwork(
+        interfaces,
+        missingIds,
+        primaryIps,
+        installationTags,
+        heldByServices,
+        publicRoutes,
+        cloudSpecificFindings,
+        found,
+        credentialFindings);
+  }
+
   /** The default route of IPv4 or IPv6 in one route table. */
   public record DefaultRoute(String table, String destination) {
     public boolean isIpv6() {

@@ -5,6 +5,7 @@ import dev.handoff.config.Suggestion;
 import dev.handoff.controller.record.SourceCheck;
 import dev.handoff.dispatch.preflight.CloudNetwork.DefaultRoute;
 import dev.handoff.dispatch.preflight.CloudNetwork.Nic;
+import dev.handoff.dispatch.preflight.NetworkFinding.Check;
 import dev.handoff.events.spec.Address;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.NodeSpec;
@@ -23,8 +24,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Checks a spec against a snapshot of the cloud network: whether the IDs exist, and whether each
- * address can move to each node. {@code init}, {@code apply} and {@code doctor} all use this check.
- * It has no side effects and uses no SDK.
+ * address can move to each node. {@code init}, {@code apply}, {@code doctor} and the scheduled runs
+ * all use this check. It has no side effects and uses no SDK.
  *
  * @param installation the value that the tag {@code handoff} must have, or null to skip the tag
  *     check, for example because the tags are not set yet
@@ -71,15 +72,27 @@ public record Preflight(
       Optional.ofNullable(node.networkInterface())
           .ifPresent(id -> ids.put(id, "the interface of " + node.name()));
     }
-    for (Address address : spec.addresses().toList()) {
-      switch (address) {
-        case Address.ElasticIp ip -> ids.put(ip.allocation(), ip.name());
-        case Address.PublicIp ip -> ids.put(ip.id(), ip.name());
-        case Address.Route route -> route.tables().forEach(id -> ids.put(id, route.name()));
-        case Address.PrivateIp _ -> {}
-      }
-    }
+    spec.addresses().forEach(address -> idsOf(address).forEach(id -> ids.put(id, address.name())));
     return ids;
+  }
+
+  /** Returns the IDs of the cloud resources that an address names. */
+  static List<String> idsOf(Address address) {
+    return switch (address) {
+      case Address.ElasticIp ip -> List.of(ip.allocation());
+      case Address.PublicIp ip -> List.of(ip.id());
+      case Address.Route route -> route.tables();
+      case Address.PrivateIp _ -> List.of();
+    };
+  }
+
+  /** Returns the node whose instance or interface has this ID, or null if there is none. */
+  private static @Nullable String nodeWithId(ClusterSpec spec, String id) {
+    return spec.nodes().stream()
+        .filter(node -> id.equals(node.instance()) || id.equals(node.networkInterface()))
+        .map(NodeSpec::name)
+        .findFirst()
+        .orElse(null);
   }
 
   /** Returns the private IPs that move with the groups of a spec. */
@@ -100,7 +113,10 @@ public record Preflight(
    */
   public List<NetworkFinding> findings(ClusterSpec spec) {
     List<NetworkFinding> found = new ArrayList<>();
-    labelsById(spec).forEach((id, label) -> checkResourceId(id, label).ifPresent(found::add));
+    labelsById(spec)
+        .forEach((id, label) ->
+            checkResourceId(id, label)
+                .ifPresent(fault -> found.add(fault.withNode(nodeWithId(spec, id)))));
     Map<String, Nic> nodes = new LinkedHashMap<>();
     for (NodeSpec node : spec.nodes()) {
       Optional.ofNullable(node.networkInterface())
@@ -130,6 +146,7 @@ public record Preflight(
           if (holder != null) {
             found.add(
                 NetworkFinding.specError(
+                    Check.RESOURCES,
                     id,
                     "%s (%s) cannot move: it belongs to %s, which the cloud manages"
                         .formatted(id, label, holder),
@@ -141,6 +158,7 @@ public record Preflight(
       if (node != null) {
         found.add(
             NetworkFinding.specError(
+                Check.INTERNET_ROUTE,
                 route.table(),
                 "moving %s in %s would cut node %s off the internet: a public IP on it needs that route to the internet gateway"
                     .formatted(route.destination(), route.table(), node),
@@ -170,11 +188,13 @@ public record Preflight(
     if (network.missingIds().contains(id)) {
       return Optional.of(
           NetworkFinding.specError(
+              Check.ID,
               id,
               "the cloud shows no %s (%s)".formatted(id, label),
               findSimilarId(id)
                   .map(other -> "did you mean " + other + "?")
-                  .orElse("check the account, the region and the id in the spec")));
+                  .orElse(
+                      "check the account, the region and the id in the spec; if it was replaced, write the new id there")));
     }
     String tag = network.installationTags().get(id);
     if (installation == null || tag == null || tag.equals(installation)) {
@@ -186,6 +206,8 @@ public record Preflight(
     if (tag.isEmpty()) {
       return Optional.of(
           NetworkFinding.fail(
+              Check.ID,
+              id,
               "%s (%s) has no tag handoff, so the function may not move it".formatted(id, label),
               "run 'handoff enroll' again, or 'terraform apply' if you have installed with Terraform; by hand: "
                   + retagCommand));
@@ -195,6 +217,7 @@ public record Preflight(
     // been given the production spec.
     return Optional.of(
         NetworkFinding.specError(
+            Check.ID,
             id,
             "%s belongs to the installation '%s', and this command is connected to '%s'"
                 .formatted(id, PlainText.line(tag, 100), installation),
@@ -226,22 +249,28 @@ public record Preflight(
         && !network.missingIds().contains(instance)) {
       findings.add(
           NetworkFinding.specError(
-              nic.id(),
-              "%s of %s is attached to %s, not to %s"
-                  .formatted(
-                      nic.id(),
-                      name,
-                      attachedInstance.isEmpty() ? "nothing" : attachedInstance,
-                      instance),
-              "correct 'interface' or 'instance' of " + name + " in the spec"));
+                  Check.RESOURCES,
+                  nic.id(),
+                  "%s of %s is attached to %s, not to %s"
+                      .formatted(
+                          nic.id(),
+                          name,
+                          attachedInstance.isEmpty() ? "nothing" : attachedInstance,
+                          instance),
+                  "attach it to %s, or correct 'interface' or 'instance' of %s in the spec"
+                      .formatted(instance, name))
+              .withNode(name));
     }
     if (nic.sourceCheck() && spec.addresses().anyMatch(Address.Route.class::isInstance)) {
       var check = new SourceCheck(name, nic.id());
-      findings.add(NetworkFinding.fail(check.problem(), check.remedy()));
+      findings.add(
+          NetworkFinding.fail(Check.SOURCE_CHECK, nic.id(), check.problem(), check.remedy())
+              .withNode(name));
     }
     for (Address address : spec.addresses().toList()) {
       if (address instanceof Address.ElasticIp ip) {
-        checkElasticIpMapping(spec, ip, name, nic).ifPresent(findings::add);
+        checkElasticIpMapping(spec, ip, name, nic)
+            .ifPresent(fault -> findings.add(fault.withNode(name)));
       }
     }
   }
@@ -260,6 +289,7 @@ public record Preflight(
     if (!nic.addresses().contains(privateIp)) {
       return Optional.of(
           NetworkFinding.specError(
+              Check.RESOURCES,
               privateIp,
               "%s cannot move to %s, which does not have %s".formatted(ip.name(), node, privateIp),
               "aws ec2 assign-private-ip-addresses --network-interface-id %s --private-ip-addresses %s"
@@ -271,6 +301,7 @@ public record Preflight(
         .findFirst()
         .map(other ->
             NetworkFinding.specError(
+                Check.RESOURCES,
                 privateIp,
                 "%s would displace %s on %s, whose primary private IP is %s"
                     .formatted(ip.name(), other.name(), node, privateIp),
@@ -295,6 +326,7 @@ public record Preflight(
               .collect(Collectors.joining(" and "));
       return Optional.of(
           NetworkFinding.specError(
+              Check.RESOURCES,
               ip,
               "%s cannot move between %s: a private IP cannot leave its subnet"
                   .formatted(ip, where),
@@ -310,6 +342,7 @@ public record Preflight(
           && blocks.stream().noneMatch(block -> Networks.contains(block, ip))) {
         return Optional.of(
             NetworkFinding.specError(
+                Check.SUBNET,
                 ip,
                 ip + " is not in the subnet of the nodes",
                 "choose an IP in %s, or use a route".formatted(String.join(" or ", blocks))));
@@ -325,6 +358,7 @@ public record Preflight(
 
   private static NetworkFinding primaryIpCannotMoveError(String ip, String holder) {
     return NetworkFinding.specError(
+        Check.RESOURCES,
         ip,
         "%s is the primary IP of %s and cannot move".formatted(ip, holder),
         "choose a free or secondary IP");

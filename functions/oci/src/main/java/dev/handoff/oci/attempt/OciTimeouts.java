@@ -31,4 +31,9 @@ public record OciTimeouts(
           Duration.ofSeconds(4),
           Duration.ofMillis(300),
           Duration.ofSeconds(15));
+
+  /** Returns a copy with which each read is attempted only once. */
+  public OciTimeouts withoutReadRetries() {
+    return new OciTimeouts(changeRetryLimit, Duration.ZERO, pollInterval, maxEffectDelay);
+  }
 }

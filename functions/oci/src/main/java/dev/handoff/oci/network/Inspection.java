@@ -14,6 +14,8 @@ import dev.handoff.dispatch.Parallel;
 import dev.handoff.dispatch.preflight.CloudNetwork;
 import dev.handoff.dispatch.preflight.CloudNetwork.Nic;
 import dev.handoff.dispatch.preflight.NetworkFinding;
+import dev.handoff.dispatch.preflight.NetworkFinding.Check;
+import dev.handoff.dispatch.preflight.NetworkFinding.Severity;
 import dev.handoff.dispatch.preflight.Preflight;
 import dev.handoff.events.spec.Address;
 import dev.handoff.events.spec.ClusterSpec;
@@ -61,12 +63,16 @@ public final class Inspection {
   /** Reads the network resources that a spec refers to, without changing them. */
   public static CloudNetwork read(
       VirtualNetwork network, OciTimeouts limits, Time time, ClusterSpec spec) {
-    return new Inspection(network, limits, time)
-        .inspectNetwork(spec, new ServiceRoutes(network, limits, time));
+    ServiceRoutes routes = new ServiceRoutes(network, limits, time);
+    var found =
+        Parallel.both(
+            () -> routes.checkNodeRoutes(spec),
+            () -> new Inspection(network, limits, time).inspectNetwork(spec, routes));
+    return found.second().withStoreAccessFindings(found.first());
   }
 
   private CloudNetwork inspectNetwork(ClusterSpec spec, ServiceRoutes routes) {
-    List<NetworkFinding> storeAccessFindings = routes.checkNodeRoutes(spec);
+
     List<Address> addresses = spec.addresses().toList();
     List<NetworkFinding> findings = new ArrayList<>();
     Map<String, Vnic> vnicsByNode = new TreeMap<>();
@@ -102,7 +108,7 @@ public final class Inspection {
         heldByServices,
         routes.findPublicRoutes(spec, vnicsByNode),
         findings,
-        storeAccessFindings,
+        List.of(),
         List.of());
   }
 
@@ -135,11 +141,15 @@ public final class Inspection {
 
   private Stream<NetworkFinding> handleFailedLookup(
       String id, String resourceName, OciResult.Failed<?> failed) {
-    if (failed instanceof OciResult.Refused<?> refused && refused.isNotFoundOrForbidden()) {
+    if (isNotFound(failed)) {
       notFoundById.put(id, unreadableResourceFinding(resourceName, failed));
       return Stream.of();
     }
     return Stream.of(unreadableResourceFinding(resourceName, failed));
+  }
+
+  private static boolean isNotFound(OciResult.Failed<?> failed) {
+    return failed instanceof OciResult.Refused<?> refused && refused.isNotFoundOrForbidden();
   }
 
   private List<NetworkFinding> checkAddress(Address address, Map<String, Vnic> vnicsByNode) {
@@ -150,6 +160,7 @@ public final class Inspection {
       case Address.ElasticIp other ->
           List.of(
               NetworkFinding.specError(
+                  Check.RESOURCES,
                   other.allocation(),
                   other.name() + " is an elastic-ip, which is AWS's",
                   "on OCI it is a public-ip"));
@@ -229,7 +240,8 @@ public final class Inspection {
         } else if (PublicIpStep.nextStepToward(null, ip)
             instanceof PublicIpStep.Unmovable(String why)) {
           findings.add(
-              NetworkFinding.specError(address.id(), why, "use a reserved public IP of the pool"));
+              NetworkFinding.specError(
+                  Check.RESOURCES, address.id(), why, "use a reserved public IP of the pool"));
         }
       }
     }
@@ -256,14 +268,22 @@ public final class Inspection {
             .lookUpPrimaryIpId(vnic, scope)
             .then(privateIp ->
                 scope.read("GetPublicIpByPrivateIpId", () -> readPublicIpAssignedTo(privateIp)));
+    // OCI answers 404 if the private IP has no public IP.
+    if (assignedPublicIp instanceof OciResult.Failed<PublicIp> failed && !isNotFound(failed)) {
+      return Stream.of(
+          unreadableResourceFinding("the public IP of " + node, failed)
+              .withSeverity(Severity.WARN));
+    }
     return assignedPublicIp instanceof OciResult.Done<PublicIp>(PublicIp other)
             && !other.getId().equals(address.id())
         ? Stream.of(
             NetworkFinding.specError(
-                address.id(),
-                "%s cannot go to %s, whose primary private IP has the public IP %s"
-                    .formatted(address.name(), node, other.getIpAddress()),
-                "unassign %s".formatted(other.getId())))
+                    Check.RESOURCES,
+                    address.id(),
+                    "%s cannot go to %s, whose primary private IP has the public IP %s"
+                        .formatted(address.name(), node, other.getIpAddress()),
+                    "unassign %s".formatted(other.getId()))
+                .withNode(node))
         : Stream.of();
   }
 
@@ -284,6 +304,8 @@ public final class Inspection {
           RouteRules.findRuleOfUnknownType(rules).stream()
               .map(rule ->
                   NetworkFinding.fail(
+                      Check.RESOURCES,
+                      id,
                       "%s has a rule of a kind that this version does not know (%s), so it is not"
                               .formatted(id, rule.getDestination())
                           + " changed at all",
@@ -293,9 +315,11 @@ public final class Inspection {
 
   private static NetworkFinding unreadableResourceFinding(
       String resourceName, OciResult.Failed<?> failed) {
-    return NetworkFinding.fail(
-        resourceName + " cannot be read: " + failed.detail(),
-        "check that it is in this region and compartment, and that the spec names it "
-            + "correctly");
+    return NetworkFinding.failedRead(
+            Check.RESOURCES,
+            resourceName + " cannot be read: " + failed.detail(),
+            "check that it is in this region and compartment, and that the spec names it "
+                + "correctly")
+        .withSeverity(Severity.FAIL);
   }
 }

@@ -8,9 +8,11 @@ import com.oracle.bmc.core.model.Vnic;
 import com.oracle.bmc.core.requests.GetPublicIpRequest;
 import com.oracle.bmc.core.requests.GetSubnetRequest;
 import dev.handoff.controller.port.Time;
+import dev.handoff.dispatch.Parallel;
 import dev.handoff.dispatch.preflight.CloudNetwork;
 import dev.handoff.dispatch.preflight.CloudNetwork.DefaultRoute;
 import dev.handoff.dispatch.preflight.NetworkFinding;
+import dev.handoff.dispatch.preflight.NetworkFinding.Check;
 import dev.handoff.dispatch.preflight.Preflight;
 import dev.handoff.events.spec.Address;
 import dev.handoff.events.spec.ClusterSpec;
@@ -18,12 +20,12 @@ import dev.handoff.events.spec.NodeSpec;
 import dev.handoff.oci.attempt.OciResult;
 import dev.handoff.oci.attempt.OciTimeouts;
 import dev.handoff.oci.attempt.RetryPolicy;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Checks that nodes and functions can reach Streaming, Object Storage and the identity service,
@@ -74,19 +76,21 @@ public final class ServiceRoutes {
    * after an address moves.
    */
   public List<NetworkFinding> checkNodeRoutes(ClusterSpec spec) {
-    List<NetworkFinding> findings = new ArrayList<>();
-    for (NodeSpec node : spec.nodes()) {
-      String id = node.networkInterface();
-      if (id != null) {
-        findings.addAll(
-            findingsOrReadWarning(
-                "node " + node.name(),
-                vnics
-                    .get(id, retries.newReadScope())
-                    .then(vnic -> checkNodeReachesServices(spec, node.name(), vnic))));
-      }
-    }
-    return findings.stream().distinct().toList();
+    return Parallel.map(spec.nodes(), node -> checkNodeRoute(spec, node)).stream()
+        .flatMap(List::stream)
+        .distinct()
+        .toList();
+  }
+
+  private List<NetworkFinding> checkNodeRoute(ClusterSpec spec, NodeSpec node) {
+    String id = node.networkInterface();
+    return id == null
+        ? List.of()
+        : findingsOrReadWarning(
+            "node " + node.name(),
+            vnics
+                .get(id, retries.newReadScope())
+                .then(vnic -> checkNodeReachesServices(spec, node.name(), vnic)));
   }
 
   /** Returns a finding if a function in this subnet cannot reach Oracle's services. */
@@ -104,7 +108,7 @@ public final class ServiceRoutes {
         .then(access ->
             access == ServiceAccess.PRIVATE || (access == ServiceAccess.PUBLIC && isPublic)
                 ? noFinding()
-                : missingRouteFinding("the function", table));
+                : missingRouteFinding(null, table));
   }
 
   private OciResult<Optional<NetworkFinding>> checkNodeReachesServices(
@@ -121,7 +125,7 @@ public final class ServiceRoutes {
                     switch (access) {
                       case PRIVATE -> noFinding();
                       case PUBLIC -> checkNodeHasOwnPublicIp(spec, node, vnic);
-                      case NONE -> missingRouteFinding("node " + node, table);
+                      case NONE -> missingRouteFinding(node, table);
                     }));
   }
 
@@ -212,6 +216,8 @@ public final class ServiceRoutes {
       if (address instanceof Address.PublicIp floatingIp) {
         if (floatingIp.privateIp() == null) {
           return failureFinding(
+              null,
+              floatingIp.id(),
               "the nodes reach Oracle's services only by an internet gateway, so the one that lacks '%s' sends no heartbeats"
                   .formatted(floatingIp.name()),
               "put the nodes into one subnet, give each its own public IP, and add 'private-ip' and 'prefix' to '%s'"
@@ -220,6 +226,7 @@ public final class ServiceRoutes {
         if (readPublicIp(floatingIp) instanceof OciResult.Done<PublicIp>(PublicIp ip)
             && ip.getIpAddress().equals(vnic.getPublicIp())) {
           return missingPublicIpFinding(
+              node,
               vnic,
               "%s, and its public IP %s is the one that will move"
                   .formatted(problemPrefix, ip.getIpAddress()),
@@ -228,7 +235,8 @@ public final class ServiceRoutes {
       }
     }
     return vnic.getPublicIp() == null
-        ? missingPublicIpFinding(vnic, problemPrefix + ", and has no public IP", "give it one:")
+        ? missingPublicIpFinding(
+            node, vnic, problemPrefix + ", and has no public IP", "give it one:")
         : noFinding();
   }
 
@@ -246,11 +254,13 @@ public final class ServiceRoutes {
   }
 
   private OciResult<Optional<NetworkFinding>> missingPublicIpFinding(
-      Vnic vnic, String problem, String firstRemedyStep) {
+      String node, Vnic vnic, String problem, String firstRemedyStep) {
     return vnics
         .lookUpPrimaryIpId(vnic.getId(), retries.newReadScope())
         .then(primary ->
             failureFinding(
+                node,
+                vnic.getId(),
                 problem,
                 "%s\n    oci network public-ip create --lifetime EPHEMERAL --compartment-id %s --private-ip-id %s"
                     .formatted(firstRemedyStep, vnic.getCompartmentId(), primary)));
@@ -272,15 +282,22 @@ public final class ServiceRoutes {
     return new OciResult.Done<>(Optional.empty());
   }
 
+  /** Returns the finding for a node, or for the function if {@code node} is null. */
   private static OciResult<Optional<NetworkFinding>> missingRouteFinding(
-      String subject, String table) {
+      @Nullable String node, String table) {
+    String subject = node == null ? "the function" : "node " + node;
     return failureFinding(
+        node,
+        table,
         "%s has no lasting route to Oracle's services in %s".formatted(subject, table),
         ADD_GATEWAY_REMEDY);
   }
 
-  private static OciResult<Optional<NetworkFinding>> failureFinding(String problem, String remedy) {
-    return new OciResult.Done<>(Optional.of(NetworkFinding.fail(problem, remedy)));
+  private static OciResult<Optional<NetworkFinding>> failureFinding(
+      @Nullable String node, String subject, String problem, String remedy) {
+    return new OciResult.Done<>(
+        Optional.of(
+            NetworkFinding.fail(Check.STORE_ROUTE, subject, problem, remedy).withNode(node)));
   }
 
   private static List<NetworkFinding> findingsOrReadWarning(
@@ -289,7 +306,8 @@ public final class ServiceRoutes {
       case OciResult.Done<Optional<NetworkFinding>>(var finding) -> finding.stream().toList();
       case OciResult.Failed<Optional<NetworkFinding>> failed ->
           List.of(
-              NetworkFinding.warn(
+              NetworkFinding.failedRead(
+                  Check.STORE_ROUTE,
                   "the routes of %s were not checked: %s".formatted(subject, failed.detail()),
                   "ask for the right to inspect VNICs, subnets and route tables"));
     };

@@ -44,17 +44,19 @@ public final class LocalFunction implements AutoCloseable {
   private final DynamoDbStreamsClient streams;
   private final AwsSettings settings;
   private final StreamPump pump;
+  private final FakeEventSource eventSource;
 
   private LocalFunction(
       Path zip, URI store, URI aws, String tables, List<String> flags, boolean fromSnapshot)
       throws IOException {
     DynamoDbLocalServer server = DynamoDbLocalServer.shared();
+    eventSource = new FakeEventSource(tables);
     settings =
         new AwsSettings(
             DynamoDbLocalServer.REGION,
             DynamoDbLocalServer.ACCOUNT,
             tables,
-            new Endpoints(store, aws, aws, aws));
+            new Endpoints(store, aws, aws, aws, eventSource.endpoint()));
     dynamoDb = server.client(tables);
     streams =
         DynamoDbStreamsClient.builder()
@@ -130,27 +132,19 @@ public final class LocalFunction implements AutoCloseable {
   }
 
   private static Map<String, String> environment(AwsSettings settings) {
-    return Map.of(
-        "AWS_ENDPOINT_URL_AUTO_SCALING",
-        String.valueOf(settings.endpoints().autoScaling()),
-        "AWS_REGION",
-        settings.region().id(),
-        "AWS_ACCESS_KEY_ID",
-        "function",
-        "AWS_SECRET_ACCESS_KEY",
-        SECRET,
-        "AWS_ENDPOINT_URL_EC2",
-        String.valueOf(settings.endpoints().ec2()),
-        "AWS_ENDPOINT_URL_SNS",
-        String.valueOf(settings.endpoints().sns()),
-        "AWS_ENDPOINT_URL_DYNAMODB",
-        String.valueOf(settings.endpoints().dynamoDb()),
-        "HANDOFF_ACCOUNT",
-        settings.account(),
-        "HANDOFF_TABLES",
-        settings.tables(),
-        "HANDOFF_METRICS",
-        "true");
+    Endpoints endpoints = settings.endpoints();
+    return Map.ofEntries(
+        Map.entry("AWS_REGION", settings.region().id()),
+        Map.entry("AWS_ACCESS_KEY_ID", "function"),
+        Map.entry("AWS_SECRET_ACCESS_KEY", SECRET),
+        Map.entry("AWS_ENDPOINT_URL_AUTO_SCALING", String.valueOf(endpoints.autoScaling())),
+        Map.entry("AWS_ENDPOINT_URL_DYNAMODB", String.valueOf(endpoints.dynamoDb())),
+        Map.entry("AWS_ENDPOINT_URL_EC2", String.valueOf(endpoints.ec2())),
+        Map.entry("AWS_ENDPOINT_URL_LAMBDA", String.valueOf(endpoints.lambda())),
+        Map.entry("AWS_ENDPOINT_URL_SNS", String.valueOf(endpoints.sns())),
+        Map.entry("HANDOFF_ACCOUNT", settings.account()),
+        Map.entry("HANDOFF_TABLES", settings.tables()),
+        Map.entry("HANDOFF_METRICS", "true"));
   }
 
   /**
@@ -207,6 +201,7 @@ public final class LocalFunction implements AutoCloseable {
   public void close() throws IOException {
     process.close();
     api.close();
+    eventSource.close();
     streams.close();
     dynamoDb.close();
     try (Stream<Path> files = Files.walk(task)) {

@@ -129,7 +129,7 @@ final class PoolChecksTest {
             .configure(Ec2Client.builder(), DynamoDbLocalServer.REGION, server, operator)
             .build()) {
       List<Check> checks =
-          FallbackChecks.checkFallbackRoutes(
+          NetworkChecks.checkFallbacks(
               Samples.spec("web", WEB.nodes(), List.of(route)),
               new Ec2Calls(ec2, Ec2Timeouts.DEFAULT, new SystemTime()));
 

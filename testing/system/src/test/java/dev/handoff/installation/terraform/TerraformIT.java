@@ -261,7 +261,7 @@ class TerraformIT {
         DynamoDbLocalServer.REGION,
         DynamoDbLocalServer.ACCOUNT,
         name,
-        new Endpoints(server, server, server, server));
+        new Endpoints(server, server, server, server, server));
   }
 
   private static List<String> tables(URI server, String name) {

@@ -73,7 +73,7 @@ public record AwsApiServer(URI endpoint, Region region, String account) implemen
 
   AwsSettings settings(String tables, URI dynamoDb) {
     return new AwsSettings(
-        region, account, tables, new Endpoints(dynamoDb, endpoint, endpoint, endpoint));
+        region, account, tables, new Endpoints(dynamoDb, endpoint, endpoint, endpoint, endpoint));
   }
 
   /** Returns the spec's topic name, or a default for the cluster. */

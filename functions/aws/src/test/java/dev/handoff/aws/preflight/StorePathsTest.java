@@ -1,4 +1,4 @@
-package dev.handoff.commands.network;
+package dev.handoff.aws.preflight;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 

@@ -1,4 +1,4 @@
-package dev.handoff.commands.network;
+package dev.handoff.aws.preflight;
 
 import dev.handoff.aws.ec2.Ec2Calls;
 import dev.handoff.aws.ec2.Listing;
@@ -7,6 +7,7 @@ import dev.handoff.dispatch.preflight.CloudNetwork;
 import dev.handoff.dispatch.preflight.CloudNetwork.DefaultRoute;
 import dev.handoff.dispatch.preflight.CloudNetwork.Nic;
 import dev.handoff.dispatch.preflight.NetworkFinding;
+import dev.handoff.dispatch.preflight.NetworkFinding.Check;
 import dev.handoff.dispatch.preflight.Preflight;
 import dev.handoff.events.spec.Address;
 import dev.handoff.events.spec.ClusterSpec;
@@ -61,10 +62,17 @@ public final class Ec2Network {
    * call or does not answer, the result contains a warning.
    */
   public static CloudNetwork read(Ec2Calls ec2, String region, ClusterSpec spec) {
-    return new Ec2Network(ec2).readNetwork(region, spec);
+    var storePaths = new StorePaths(spec, region);
+    return new Ec2Network(ec2).readNetwork(spec, nodes -> storePaths.checkNodes(ec2, nodes));
   }
 
-  private CloudNetwork readNetwork(String region, ClusterSpec spec) {
+  /** Returns the same as {@link #read}, but saves the reads whose findings are never failures. */
+  static CloudNetwork readWithoutStoreRoutes(Ec2Calls ec2, ClusterSpec spec) {
+    return new Ec2Network(ec2).readNetwork(spec, _ -> List.of());
+  }
+
+  private CloudNetwork readNetwork(
+      ClusterSpec spec, Function<Collection<Instance>, List<NetworkFinding>> checkStoreRoutes) {
     List<String> allocations = new ArrayList<>();
     List<String> tables = new ArrayList<>();
     for (Address address : spec.addresses().toList()) {
@@ -75,6 +83,7 @@ public final class Ec2Network {
         case Address.PublicIp other ->
             findings.add(
                 NetworkFinding.specError(
+                    Check.RESOURCES,
                     other.id(),
                     other.name() + " is a public-ip, which exists only on OCI",
                     "use an elastic-ip on AWS"));
@@ -116,7 +125,12 @@ public final class Ec2Network {
                 .flatMap(eni -> Stream.ofNullable(eni.subnetId()))
                 .toList();
     Map<String, Subnet> subnets =
-        listOrWarn(() -> ec2.listSubnets(subnetIds, RetryMode.ONE)).resourcesById();
+        listOrWarn(
+                Check.SUBNET,
+                () -> ec2.listSubnets(subnetIds, RetryMode.ONE),
+                "the nodes' subnets",
+                "ec2:DescribeSubnets")
+            .resourcesById();
     Map<String, Nic> nics = new HashMap<>();
     interfaces.forEach((id, eni) -> nics.put(id, toNic(id, eni, subnets)));
     Map<String, String> primaryIps = new HashMap<>();
@@ -130,12 +144,8 @@ public final class Ec2Network {
     List<NetworkFinding> storeFindings =
         instances.isEmpty() && !findings.isEmpty()
             ? List.of(StorePaths.UNREADABLE)
-            : new StorePaths(spec, region).checkNodes(ec2, instances.values());
-    if (!ec2Unreachable) {
-      findings.addAll(
-          new AddressRoom(spec, new HashMap<>(interfaces), new HashMap<>(instances))
-              .checkNodes(ec2));
-    }
+            : checkStoreRoutes.apply(instances.values());
+    checkAddressRoom(spec, interfaces, instances);
     Map<DefaultRoute, String> publicRoutes = findPublicRoutes(spec, interfaces, instances);
     return new CloudNetwork(
         nics,
@@ -147,6 +157,20 @@ public final class Ec2Network {
         findings,
         storeFindings,
         findImdsV1Nodes(spec, instances));
+  }
+
+  private void checkAddressRoom(
+      ClusterSpec spec, Map<String, NetworkInterface> interfaces, Map<String, Instance> instances) {
+    var room = new AddressRoom(spec, new HashMap<>(interfaces), new HashMap<>(instances));
+    var types =
+        listOrWarn(
+            Check.ADDRESS_ROOM,
+            () -> ec2.listInstanceTypes(room.typesToRead(), RetryMode.ONE),
+            "the limits of the nodes' instance types",
+            "ec2:DescribeInstanceTypes");
+    var tables = listOrWarn(() -> ec2.listRouteTablesOfVpcs(room.vpcsToRead(), RetryMode.ONE));
+    findings.addAll(room.checkAddressLimits(types.resourcesById()));
+    findings.addAll(room.checkInternetRoutes(tables.resourcesById().values()));
   }
 
   /**
@@ -286,6 +310,7 @@ public final class Ec2Network {
             .toList();
     Listing<String> protectedIds =
         listOrWarn(
+            Check.STOP_PROTECTION,
             () -> ec2.listStopProtectedInstances(declaredInstanceIds, RetryMode.ONE),
             "the nodes' stop protection",
             "ec2:DescribeInstanceAttribute on their instances");
@@ -294,9 +319,12 @@ public final class Ec2Network {
       if (id != null) {
         findings.add(
             NetworkFinding.fail(
-                "%s (node %s) has stop protection, so fencing cannot stop it and a failover from it would be blocked"
-                    .formatted(id, node.name()),
-                "aws ec2 modify-instance-attribute --no-disable-api-stop --instance-id " + id));
+                    Check.STOP_PROTECTION,
+                    id,
+                    "%s (node %s) has stop protection, so fencing cannot stop it and a failover from it would be blocked"
+                        .formatted(id, node.name()),
+                    "aws ec2 modify-instance-attribute --no-disable-api-stop --instance-id " + id)
+                .withNode(node.name()));
       }
     }
   }
@@ -337,10 +365,11 @@ public final class Ec2Network {
   }
 
   private <T> Listing<T> listOrWarn(Supplier<Listing<T>> call) {
-    return listOrWarn(call, "the spec's resources", "ec2:Describe…");
+    return listOrWarn(Check.RESOURCES, call, "the spec's resources", "ec2:Describe…");
   }
 
-  private <T> Listing<T> listOrWarn(Supplier<Listing<T>> call, String subject, String permission) {
+  private <T> Listing<T> listOrWarn(
+      Check check, Supplier<Listing<T>> call, String subject, String permission) {
     if (ec2Unreachable) {
       return new Listing.Unreadable<>("", "EC2 does not answer");
     }
@@ -348,7 +377,8 @@ public final class Ec2Network {
     if (listing instanceof Listing.Unreadable<T>(String code, String detail)) {
       ec2Unreachable = code.isEmpty();
       findings.add(
-          NetworkFinding.warn(
+          NetworkFinding.failedRead(
+              ec2Unreachable ? Check.RESOURCES : check,
               "cannot read " + subject + " from EC2: " + detail,
               ec2Unreachable
                   ? "run 'handoff doctor' later"

@@ -1,8 +1,8 @@
-package dev.handoff.commands.doctor;
+package dev.handoff.aws.preflight;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.handoff.controller.port.Samples;
+import dev.handoff.dispatch.preflight.NetworkFinding;
 import dev.handoff.events.spec.Address;
 import java.util.List;
 import java.util.stream.Stream;
@@ -13,7 +13,7 @@ import software.amazon.awssdk.services.ec2.model.NatGateway;
 import software.amazon.awssdk.services.ec2.model.RouteTable;
 import software.amazon.awssdk.services.ec2.model.RouteTableAssociation;
 
-final class FallbackChecksTest {
+final class FallbackGatewaysTest {
   private static final List<RouteTable> VPC =
       List.of(
           RouteTable.builder()
@@ -66,10 +66,11 @@ rtb-private | available | subnet-public  | subnet-private | subnet-private uses 
             .filter(table -> route.tables().contains(table.routeTableId()))
             .toList();
 
-    Check check =
-        FallbackChecks.checkGateway(
-            Samples.spec("web", 2), route, gateway, movedTables, VPC, List.of(subnetOfNode));
+    String result =
+        FallbackGateways.checkGateway(route, gateway, movedTables, VPC, List.of(subnetOfNode))
+            .map(NetworkFinding::problem)
+            .orElse("is available");
 
-    assertTrue(check.found().contains(found), check::toString);
+    assertTrue(result.contains(found), result);
   }
 }

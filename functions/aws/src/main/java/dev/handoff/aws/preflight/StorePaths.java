@@ -1,9 +1,10 @@
-package dev.handoff.commands.network;
+package dev.handoff.aws.preflight;
 
 import dev.handoff.aws.ec2.Ec2Calls;
 import dev.handoff.aws.ec2.Listing;
 import dev.handoff.dispatch.address.AddressKind.RetryMode;
 import dev.handoff.dispatch.preflight.NetworkFinding;
+import dev.handoff.dispatch.preflight.NetworkFinding.Check;
 import dev.handoff.dispatch.preflight.Preflight;
 import dev.handoff.events.spec.Address;
 import dev.handoff.events.spec.ClusterSpec;
@@ -30,7 +31,8 @@ import software.amazon.awssdk.services.ec2.model.VpcEndpoint;
 public record StorePaths(ClusterSpec spec, String region) {
 
   static final NetworkFinding UNREADABLE =
-      NetworkFinding.warn(
+      NetworkFinding.failedRead(
+          Check.STORE_ROUTE,
           "cannot read the nodes' routes to DynamoDB from EC2",
           "to have them checked, ask for ec2:DescribeInstances, ec2:DescribeRouteTables and ec2:DescribeVpcEndpoints");
 
@@ -97,7 +99,7 @@ public record StorePaths(ClusterSpec spec, String region) {
    * Returns the route table that a subnet uses: the table that is explicitly associated with the
    * subnet, or else the VPC's main table.
    */
-  public static Optional<RouteTable> findRouteTableOfSubnet(
+  static Optional<RouteTable> findRouteTableOfSubnet(
       String subnetId, Collection<RouteTable> vpcTables) {
     return Stream.<Predicate<RouteTableAssociation>>of(
             a -> subnetId.equals(a.subnetId()), a -> Boolean.TRUE.equals(a.main()))
