@@ -1,6 +1,7 @@
 package dev.handoff.controller;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.handoff.controller.port.Addresses;
 import dev.handoff.controller.port.Addresses.Located;
@@ -108,9 +109,7 @@ public abstract class DeletedResourcesContract {
         remainingAddresses(deletion),
         findAddressesAtTheOwner(cluster, group),
         () -> mails(cluster));
-    // CHANGELOG.md lists it as a known issue that the service waits for an address that is lost.
-    assertEquals(
-        deletion.lostAddresses().isEmpty(), runsOnABackup(cluster, group), () -> mails(cluster));
+    assertTrue(runsOnABackup(cluster, group), () -> mails(cluster));
   }
 
   @ParameterizedTest

@@ -39,7 +39,7 @@ final class AddressCheck {
 
   /**
    * Returns the next step of an address move, or empty if the cloud shows every address at the
-   * target node.
+   * target node. A failover does not wait for a {@linkplain #findLostAddresses lost} address.
    */
   static Optional<Step> findNextMoveStep(
       HandoverContext context, Assignment assignment, Phase.Moving phase) {
@@ -60,6 +60,12 @@ final class AddressCheck {
     Instant callsMayLandUntil = assignment.callsMayLandUntil();
     if (!context.hasMadeMoveCalls() || callsMayLandUntil == null) {
       return Optional.of(Handovers.moveAddresses(context, assignment, phase));
+    }
+    List<Address> lost =
+        phase.handover().cause().isFailure() ? findLostAddresses(context, addresses) : List.of();
+    addresses.removeAll(lost);
+    if (!lost.isEmpty() && areShownAt(context, addresses, destination)) {
+      return Optional.empty();
     }
     Instant earliestRetry = context.now().plus(RETRY_DELAY);
     // Ignore a refusal for an address that already points to the target node. For example, if a
@@ -99,11 +105,13 @@ final class AddressCheck {
                   .withPhase(phase.withRetryAt(earliestRetry))));
     }
     // If the cloud accepted all calls, give them their full time to take effect before retrying. If
-    // not, retry after a short delay.
+    // not, retry after a short delay. Also retry beside a lost address, because only an evaluation
+    // that has made the calls itself can recognize one.
     boolean accepted =
-        addresses.stream()
-            .map(a -> context.moveResults().get(a.name()))
-            .allMatch(Moved.Accepted.class::isInstance);
+        lost.isEmpty()
+            && addresses.stream()
+                .map(a -> context.moveResults().get(a.name()))
+                .allMatch(Moved.Accepted.class::isInstance);
     Instant retryAt =
         accepted
             ? callsMayLandUntil
@@ -120,8 +128,27 @@ final class AddressCheck {
   /** Returns whether this evaluation's lookup shows every address at the target node. */
   static boolean areShownAtDestination(HandoverContext context, Assignment assignment) {
     Place destination = new Place.AtNode(Objects.requireNonNull(assignment.destination()));
-    return assignment.addresses(context.group()).stream()
-        .allMatch(address -> destination.equals(context.places().get(address.name())));
+    return areShownAt(context, assignment.addresses(context.group()), destination);
+  }
+
+  private static boolean areShownAt(HandoverContext context, List<Address> addresses, Place place) {
+    return addresses.stream()
+        .allMatch(address -> place.equals(context.places().get(address.name())));
+  }
+
+  /**
+   * Returns the addresses that the cloud neither shows nor moves. Such an address has probably been
+   * deleted, so no node could get it, and {@code address-unreadable} reports it. The result is
+   * empty if that is true of all addresses, because a start would then serve no client.
+   */
+  private static List<Address> findLostAddresses(HandoverContext context, List<Address> addresses) {
+    List<Address> lost =
+        addresses.stream()
+            .filter(address ->
+                context.moveResults().get(address.name()) instanceof Moved.Refused
+                    && context.places().get(address.name()) instanceof Place.Unreadable)
+            .toList();
+    return lost.size() < addresses.size() ? lost : List.of();
   }
 
   /**

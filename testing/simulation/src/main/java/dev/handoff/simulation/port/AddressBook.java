@@ -40,6 +40,11 @@ public final class AddressBook {
     known.addAll(Fact.Led.partsOf(address));
   }
 
+  /** Deletes an address, so that the cloud neither shows nor moves it. */
+  public void delete(Address address) {
+    Fact.Led.partsOf(address).forEach(known::remove);
+  }
+
   /** Lets the cloud refuse each move to an interface, as it does if a tag is missing there. */
   public void forbid(String networkInterface) {
     forbidden.add(networkInterface);
