@@ -8,7 +8,6 @@ import dev.handoff.controller.record.ActiveWarning;
 import dev.handoff.controller.record.Assignment;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.controller.record.OwnerWait;
-import dev.handoff.controller.record.Page;
 import dev.handoff.controller.record.Phase;
 import dev.handoff.events.Beat;
 import dev.handoff.events.Cause;
@@ -159,7 +158,7 @@ public record OwnerWaits(
         && assignment.countMovesSince(now.minus(limits.window())) >= limits.maxMoves()
         && (cause instanceof Cause.NodeUnreachable || cause instanceof Cause.BetterNode)
         && target != null
-        && !hasPagedBesideStableBackup(group, target)
+        && !hasStableBackup(group, target)
         && record.spec().followedBy(group.name()).isEmpty()
         && !assignment.isOnProbation()
         && !Eligibility.isExcludedBySpecOrOperator(record, group, owner)
@@ -168,14 +167,12 @@ public record OwnerWaits(
   }
 
   /**
-   * Returns whether the group's outages have paged, while the backup has had no fault for a while.
-   * One move then probably ends the outages, whereas waiting would let them go on.
+   * Returns whether the backup has had no fault for a while. One move then probably ends the
+   * outages, whereas waiting would let them go on.
    */
-  private boolean hasPagedBesideStableBackup(GroupSpec group, String backup) {
+  private boolean hasStableBackup(GroupSpec group, String backup) {
     Instant readySince = record.node(backup).readiness(group.name()).readySince();
-    return Page.find(record, WarningKind.GROUP_DOWN, group.name()).isPresent()
-        && readySince != null
-        && !now.isBefore(readySince.plus(STABLE_BACKUP_TIME));
+    return readySince != null && !now.isBefore(readySince.plus(STABLE_BACKUP_TIME));
   }
 
   /**

@@ -104,6 +104,18 @@ class OwnerWaitTest extends ScriptedCluster {
   }
 
   @Test
+  void anOwnerWhoseFaultsAreTooRareToPageAlsoLosesTheGroupToAStableBackup() {
+    reachMoveLimitOnB(SERVER + LINK);
+
+    for (int i = 0; i < 5; i++) {
+      pause("b", 8, 170);
+    }
+
+    assertEquals(List.of(), criticalWarnings());
+    assertEquals("a", ownerOf("web"));
+  }
+
+  @Test
   void afterThePageTheGroupStillWaitsIfTheBackupHasTheSameFaults() {
     reachMoveLimitOnB(SERVER + LINK);
     int handovers = countHandovers();
