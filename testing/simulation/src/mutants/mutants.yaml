@@ -55,8 +55,8 @@ controller/handover/AddressCheck:
     was: "(!mayBeStale && areShownAtDestination("
     becomes: "context.hasMadeMoveCalls() || (!mayBeStale && areShownAtDestination("
   - name: one address at the owner is enough
-    was: ".allMatch(address -> destination.equals("
-    becomes: ".anyMatch(address -> destination.equals("
+    was: ".allMatch(address -> place.equals("
+    becomes: ".anyMatch(address -> place.equals("
   - name: does not report that the cloud refuses
     was: "if (!refusals.isEmpty()) {"
     becomes: "if (false) {"
