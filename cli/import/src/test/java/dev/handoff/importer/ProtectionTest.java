@@ -189,6 +189,26 @@ final class ProtectionTest {
     return assertInstanceOf(Imported.class, new Importer(file.toString(), "spec", null).read(file));
   }
 
+  @Test
+  void aCloneThatWouldKeepAStoppedClusterServingIsMarked() {
+    Imported imported =
+        Samples.imported(
+            """
+            node n1
+            node n2
+            primitive ip ocf:heartbeat:awseip params elastic_ip=203.0.113.10 allocation_id=eipalloc-1
+            primitive proxy systemd:haproxy
+            clone proxies proxy
+            colocation together inf: ip proxies
+            property stonith-enabled=false stop-all-resources=true
+            """);
+
+    assertFalse(imported.complete());
+    Samples.assertSpecContains(
+        imported, "# fill in: 'proxy' runs everywhere, so it would keep serving");
+    assertEquals(1, remarksWith(imported, "to review: 'proxy' runs everywhere").size());
+  }
+
   private static void assertChoiceIsOpen(Imported imported, String reason) {
     String explanation = "choose a protection, because " + reason + ":";
     assertFalse(imported.complete());

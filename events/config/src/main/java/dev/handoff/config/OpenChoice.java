@@ -20,7 +20,9 @@ public record OpenChoice(SpecProblem question, List<Offer> offers, List<String> 
     SELF_FENCING,
     TWO_COPIES,
     BEACON_ADDS_ADDRESS,
-    TOOL_ADDS_ADDRESS
+    TOOL_ADDS_ADDRESS,
+    STOPS_WITH_GROUP,
+    OPERATOR_STOPS_SERVICE
   }
 
   /**

@@ -29,6 +29,7 @@ record OpenChoices(
           .ifPresent(this::askForProtection);
     }
     spec.groups().forEach(this::askForPrefixes);
+    new IncompleteStops(spec, names, problems).report();
   }
 
   private void askForPrefixes(GroupSpec group) {

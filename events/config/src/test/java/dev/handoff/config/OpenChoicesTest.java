@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -129,6 +130,64 @@ class OpenChoicesTest {
     assertEquals(
         read(spec("{type: private-ip, address: 10.0.0.50}", NODES)).spec(),
         read(spec("{type: private-ip, address: 10.0.0.50, prefix: none}", NODES) + IGNORE).spec());
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          true  | ALL  | g: {resources: {EIP, PROXY}}
+          true  |      | g: {OFF, resources: {EIP, PROXY}}
+          true  |      | g: {OFF, resources: {PROXY}}
+          true  |      | g: {resources: {ip: {type: elastic-ip, allocation: eipalloc-1, OFF}, PROXY}}
+          true  |      | g: {OFF, resources: {EIP, PROXY, x: {type: systemd, unit: x, critical: false}}}
+          true  |      | g: {OFF, resources: {EIP, VIP, PROXY}}
+          true  |      | g: {OFF, resources: {LOOPBACK, PROXY}}
+          true  | ALL  | g: {resources: {EIP, PROXY}}, h: {resources: {LOOPBACK, PROXY}}
+          false |      | g: {OFF, resources: {EIP, PROXY}}, h: {resources: {LOOPBACK, PROXY}}
+          false |      | g: {resources: {EIP, PROXY}}
+          false | ALL  | g: {managed: false, resources: {EIP, PROXY}}
+          false | ALL  | g: {resources: {LOOPBACK}}
+          false | ALL  | g: {resources: {VIP, PROXY}}
+          false | ALL  | g: {resources: {VIP, ip: {type: elastic-ip, allocation: eipalloc-1, private-ip: 10.0.0.50}, PROXY}}
+          false | ALL  | g: {resources: {EIP, PROXY, x: {type: systemd, unit: x}}}
+          """)
+  void aStoppedGroupMustNotKeepServing(boolean isRefused, @Nullable String all, String groups) {
+    SpecResult.Valid file = read(stopped(all != null, groups));
+
+    assertEquals(isRefused ? 1 : 0, file.openChoices().size());
+    assertEquals(List.of(), SpecChecks.findProblems(file.spec()));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          runs: active;managed: false | g: {resources: {EIP, PROXY}}
+          managed: false              | g: {resources: {EIP, PROXY}}, h: {resources: {LOOPBACK, PROXY}}
+          """)
+  void eachOfferMakesTheStopAcceptable(String offers, String groups) {
+    String yaml = stopped(true, groups);
+
+    assertEquals(List.of(offers.split(";")), offeredLines(yaml));
+    for (String line : offeredLines(yaml)) {
+      String keys = line.startsWith("runs") ? line : "runs: everywhere, " + line;
+      assertEquals(List.of(), read(yaml.replace("runs: everywhere", keys)).openChoices());
+    }
+  }
+
+  private static String stopped(boolean all, String groups) {
+    return "cluster: c\nnodes: {a: {interface: eni-1}}\nstop-all-resources: %s\ngroups: {%s}\n%s"
+        .formatted(all, groups, IGNORE)
+        .replace("OFF", "target-role: stopped")
+        .replace("EIP", "ip: {type: elastic-ip, allocation: eipalloc-1}")
+        .replace("VIP", "vip: {type: private-ip, address: 10.0.0.50, prefix: 24}")
+        .replace(
+            "LOOPBACK",
+            "lo: {type: route, destination: 192.168.0.1/32, tables: [rtb-1], loopback: true}")
+        .replace("PROXY", "proxy: {type: systemd, unit: proxy, runs: everywhere}");
   }
 
   @Test

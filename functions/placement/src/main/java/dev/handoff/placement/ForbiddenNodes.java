@@ -7,6 +7,7 @@ import dev.handoff.events.spec.NodeSpec;
 import dev.handoff.events.spec.Resource;
 import dev.handoff.events.spec.Rule;
 import dev.handoff.events.spec.Score;
+import dev.handoff.events.spec.TargetRoles;
 import dev.handoff.placement.PlacementConstraint.OnNode;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -93,13 +94,11 @@ public final class ForbiddenNodes {
    * spec stops is not needed, unless it is the first one, which stands for the stopped group.
    */
   private static boolean isNeeded(GroupSpec group, String resource) {
-    List<String> names = group.resources().stream().map(Resource::name).toList();
-    int position = names.indexOf(resource);
-    return position == 0
+    return group.resources().getFirst().name().equals(resource)
         || (!group.isOptional(resource)
-            && names.subList(0, position + 1).stream()
-                .allMatch(
-                    name -> group.options(name).targetRole() == GroupSpec.TargetRole.STARTED));
+            && TargetRoles.startedResources(group).stream()
+                .map(Resource::name)
+                .anyMatch(resource::equals));
   }
 
   private static Unit toHealthyUnit(GroupSpec group) {

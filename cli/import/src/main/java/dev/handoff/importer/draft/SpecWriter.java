@@ -1,5 +1,6 @@
 package dev.handoff.importer.draft;
 
+import dev.handoff.config.OpenChoice;
 import dev.handoff.config.SpecReader;
 import dev.handoff.config.SpecResult;
 import dev.handoff.events.spec.ClusterSpec;
@@ -12,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -130,17 +132,18 @@ public final class SpecWriter {
    * remarks that need the operator's action come first, then the placeholders, then all others.
    */
   public ImportResult.Imported buildResult() {
-    String spec = String.join("\n", lines) + "\n";
+    Set<String> messages = new LinkedHashSet<>();
     List<String> problems =
-        switch (SpecReader.read(name, spec)) {
+        switch (SpecReader.read(name, text())) {
           case SpecResult.Valid valid -> {
+            messages.addAll(markIncompleteStops(valid));
             addMonitorAndAllowListNotes(valid.spec());
             yield List.of();
           }
           case SpecResult.Invalid invalid ->
               invalid.problems().stream().map(Object::toString).toList();
         };
-    Set<String> messages = new LinkedHashSet<>();
+    boolean isComplete = fillInCommentsByPath.isEmpty() && messages.isEmpty();
     remarks.stream()
         .filter(Remark::needsOperatorAction)
         .map(Remark::describe)
@@ -148,8 +151,31 @@ public final class SpecWriter {
     messages.addAll(placeholders);
     remarks.stream().map(Remark::describe).forEach(messages::add);
     messages.addAll(notes);
-    return new ImportResult.Imported(
-        spec, List.copyOf(messages), problems, fillInCommentsByPath.isEmpty());
+    return new ImportResult.Imported(text(), List.copyOf(messages), problems, isComplete);
+  }
+
+  private String text() {
+    return String.join("\n", lines) + "\n";
+  }
+
+  /**
+   * Returns a message for each service that would keep a stopped group serving, and marks it at the
+   * end of the spec. Pacemaker may run a clone beside a stopped address, but {@code apply} refuses
+   * that.
+   */
+  private List<String> markIncompleteStops(SpecResult.Valid valid) {
+    List<String> messages = new ArrayList<>();
+    for (OpenChoice choice : valid.openChoices()) {
+      if (choice.findFirstOffer(OpenChoice.Answer.OPERATOR_STOPS_SERVICE).isPresent()) {
+        String advice =
+            choice.offers().stream()
+                .map(offer -> "'" + offer.line() + "'")
+                .collect(Collectors.joining(" or ", choice.question().message() + " ", ""));
+        lines.add("# fill in: " + advice);
+        messages.add("%s:%d: to review: %s".formatted(name, choice.question().line(), advice));
+      }
+    }
+    return messages;
   }
 
   private void addMonitorAndAllowListNotes(ClusterSpec spec) {

@@ -7,6 +7,7 @@ import dev.handoff.events.ResourceReport;
 import dev.handoff.events.spec.GroupSpec;
 import dev.handoff.events.spec.Resource;
 import dev.handoff.events.spec.Service;
+import dev.handoff.events.spec.TargetRoles;
 import java.util.List;
 import java.util.Optional;
 
@@ -24,7 +25,7 @@ public final class RequiredResources {
     if (isStoppedBySpec(group)) {
       return group.resources();
     }
-    List<Resource> started = resourcesStartedBySpec(group);
+    List<Resource> started = TargetRoles.startedResources(group);
     List<Resource> needed = group.resourcesNeededByClients();
     return needed.size() < started.size() ? needed : started;
   }
@@ -35,7 +36,7 @@ public final class RequiredResources {
    */
   public static boolean isPartlyStoppedBySpec(GroupSpec group) {
     return !isStoppedBySpec(group)
-        && resourcesStartedBySpec(group).size() < group.resources().size();
+        && TargetRoles.startedResources(group).size() < group.resources().size();
   }
 
   /** Returns whether the group still counts as serving while these resources are stopped. */
@@ -58,7 +59,7 @@ public final class RequiredResources {
       return progress == Progress.ACTIVE;
     }
     List<Resource> required = of(group);
-    return required.size() < resourcesStartedBySpec(group).size()
+    return required.size() < TargetRoles.startedResources(group).size()
         && group.withResources(required).services().stream()
             .map(service -> beat.resource(service.name()).map(ResourceReport::state))
             .allMatch(Optional.of(ResourceReport.State.RUNNING)::equals);
@@ -69,7 +70,9 @@ public final class RequiredResources {
    * spec.
    */
   public static boolean areStoppedBySpec(GroupSpec group, List<String> stopped) {
-    return resourcesStartedBySpec(group).stream().map(Resource::name).noneMatch(stopped::contains);
+    return TargetRoles.startedResources(group).stream()
+        .map(Resource::name)
+        .noneMatch(stopped::contains);
   }
 
   /**
@@ -77,7 +80,7 @@ public final class RequiredResources {
    * runs: everywhere}.
    */
   public static List<String> leftRunning(GroupSpec group, List<String> inactive) {
-    return resourcesStartedBySpec(group).stream()
+    return TargetRoles.startedResources(group).stream()
         .filter(r -> r instanceof Service service && service.runs() == Service.Runs.EVERYWHERE)
         .map(Resource::name)
         .filter(inactive::contains)
@@ -85,25 +88,6 @@ public final class RequiredResources {
   }
 
   public static boolean isStoppedBySpec(GroupSpec group) {
-    List<Resource> started = resourcesStartedBySpec(group);
-    return started.isEmpty() || (hasService(group.resources()) && !hasService(started));
-  }
-
-  /**
-   * Returns the group's resources that precede the first one whose {@code target-role} is not
-   * started. As in Pacemaker, a stopped resource also stops the resources after it.
-   */
-  private static List<Resource> resourcesStartedBySpec(GroupSpec group) {
-    List<Resource> all = group.resources();
-    for (int i = 0; i < all.size(); i++) {
-      if (group.options(all.get(i).name()).targetRole() != GroupSpec.TargetRole.STARTED) {
-        return all.stream().limit(i).toList();
-      }
-    }
-    return all;
-  }
-
-  private static boolean hasService(List<Resource> resources) {
-    return resources.stream().anyMatch(Service.class::isInstance);
+    return TargetRoles.isStopped(group);
   }
 }
