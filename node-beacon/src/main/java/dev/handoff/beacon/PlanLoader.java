@@ -118,11 +118,12 @@ final class PlanLoader {
 
   /** Writes a plan to the disk in the background. */
   void save(Plan plan) {
-    // Register the units with systemd again if this plan did not come from the store, because
+    // Configure the host again if this plan did not come from the store, because
     // acceptPlan has not seen it. For example, when the cluster is destroyed, the loop creates its
     // own plan in order to stop managing the services.
     if (!plan.equals(newestPlan)) {
       newestPlan = plan;
+      host.configure(plan);
       Background.run(this::registerSystemdUnits);
     }
     unsavedPlan.set(plan);

@@ -9,14 +9,20 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.handoff.commands.SimulatedAccount.Result;
 import dev.handoff.commands.installation.InvocationResult;
 import dev.handoff.controller.SimulatedCluster;
+import dev.handoff.controller.evaluation.Operator;
 import dev.handoff.controller.port.ClusterStore.Reading;
 import dev.handoff.controller.record.ClusterRecord;
+import dev.handoff.events.OperatorCommand;
 import dev.handoff.events.ResourceReport;
+import dev.handoff.events.spec.Address;
+import dev.handoff.events.spec.ClusterSpec;
+import dev.handoff.events.spec.Resource;
 import dev.handoff.ui.ExitCode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -30,6 +36,7 @@ import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -109,6 +116,23 @@ final class ChangingCommandsTest {
     Arrays.stream(Row.values()).map(Row::verb).forEach(missing::remove);
 
     assertEquals(Set.of(), missing);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"true, keep, true", "false, keep, false", "true, release, false"})
+  void destroyPrintsTheCommandThatRemovesTheSourceRoutesThatItLeaves(
+      boolean isSource, String addresses, boolean prints) throws IOException {
+    SimulatedAccount account = prepare(Row.DESTROY);
+    ClusterSpec spec = account.cluster(SHOP).spec();
+    List<Resource> resources = new ArrayList<>(spec.groups().getFirst().resources());
+    resources.addFirst(new Address.PrivateIp("vip", "10.0.1.50", 24, isSource));
+    ClusterSpec edited = spec.withEachGroup(group -> group.withResources(resources));
+    new Operator(account.cluster(SHOP).ports())
+        .run(spec.cluster(), OperatorCommand.Apply.ofSpec(edited).withAllAgreed());
+
+    var result = account.run(SHOP, "destroy --yes --addresses " + addresses);
+
+    assertEquals(prints, result.out().contains("sudo ip route flush proto 104"), result::toString);
   }
 
   @ParameterizedTest

@@ -112,10 +112,12 @@ public final class Host {
 
   /**
    * Records which systemd units the plan names. Stopping a timer, socket or path unit normally also
-   * stops the units that it triggers. The units in the plan are exempt from that rule.
+   * stops the units that it triggers. The units in the plan are exempt from that rule. Also records
+   * which floating IPs the plan manages.
    */
   public void configure(Plan plan) {
     systemd.setSpecUnits(ClusterUnits.allUnitNames(plan));
+    addressDriver.configure(plan.groups());
   }
 
   /**

@@ -1,9 +1,11 @@
 package dev.handoff.recipes;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.handoff.events.Plan;
 import dev.handoff.manual.Excerpt;
 import dev.handoff.testbed.VirtualMachine;
 import dev.handoff.testing.OnDemand;
@@ -98,9 +100,10 @@ final class PacemakerMigrationTest extends MigrationCase {
           spec,
           Files.readString(spec).replaceFirst("( +)type: private-ip\n", "$0$1source: true\n"));
       prepareNodes(Excerpt.PACEMAKER_ALLOW_LIST.text());
+      assertFalse(namesAMissingEntry(follow(Excerpt.PACEMAKER_CHECK)));
+      assertEquals("", first.sh("ip route show proto 104").strip());
       follow(Excerpt.PACEMAKER_DELETE_SOURCE);
       assertFalse(sendsFromTheAddress(first));
-      assertFalse(namesAMissingEntry(follow(Excerpt.PACEMAKER_CHECK)));
       follow(Excerpt.PACEMAKER_SWITCH_OVER);
       awaitStatusOk();
     });
@@ -111,6 +114,15 @@ final class PacemakerMigrationTest extends MigrationCase {
     awaitStatusOk();
     assertTrue(sendsFromTheAddress(second));
     assertFalse(sendsFromTheAddress(first));
+
+    String advice = bed.shell("handoff destroy --yes").orFail().output();
+    second.await(
+        "the end of the cluster",
+        () -> second.run("cat /var/lib/handoff*/plan.json").output().contains(Plan.RELEASED));
+    assertTrue(sendsFromTheAddress(second));
+    assertTrue(advice.contains("sudo ip route flush proto 104"), advice);
+    second.sh("ip route flush proto 104; sleep 2");
+    assertFalse(sendsFromTheAddress(second));
   }
 
   /**

@@ -4,8 +4,10 @@ import dev.handoff.commands.connection.TargetOptions;
 import dev.handoff.commands.connection.TargetOptions.NoControllerException;
 import dev.handoff.controller.port.Time;
 import dev.handoff.controller.record.ClusterRecord;
+import dev.handoff.events.DeletionPolicy;
 import dev.handoff.events.OperatorCommand;
 import dev.handoff.events.spec.GroupSpec;
+import dev.handoff.events.spec.ServiceType.InterfaceAddress;
 import dev.handoff.ui.ExitCode;
 import dev.handoff.ui.InvalidInputException;
 import dev.handoff.ui.client.ClusterClient;
@@ -19,6 +21,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 
@@ -139,9 +142,38 @@ public final class VerbRun implements TrackedChange.Advice {
     if (command instanceof OperatorCommand.Destroy) {
       print("destroying " + cluster.describeTarget());
     }
+    // Read the spec first, because it is gone afterwards.
+    List<String> leftovers =
+        command instanceof OperatorCommand.Destroy destroy
+                && !(destroy.addresses() instanceof DeletionPolicy.Release)
+            ? describeSourceRoutes(cluster)
+            : List.of();
     var progress = new MoveProgress(cluster, command, running.getErr()::println);
     print(progress.sendCommand());
     progress.await(time, MoveOutcome.NO_LIMIT).forEach(this::print);
+    leftovers.forEach(this::print);
+  }
+
+  /**
+   * Returns how to remove the routes of {@code source: true}, or an empty list if the spec has no
+   * such address. The beacon leaves them, because the services that stay may depend on them.
+   */
+  private static List<String> describeSourceRoutes(ClusterClient cluster) {
+    try {
+      return cluster.record().spec().groups().stream()
+          .flatMap(group -> group.services().stream())
+          .flatMap(service ->
+              service.kind() instanceof InterfaceAddress ip && ip.source()
+                  ? Stream.of(ip.address())
+                  : Stream.empty())
+          .map(address ->
+              "the node that has %s keeps sending from it. To remove those routes, run this there: sudo ip route flush proto %d"
+                  .formatted(address, InterfaceAddress.ROUTING_PROTOCOL))
+          .toList();
+    } catch (ClusterClientException _) {
+      // A store that cannot be read from here does not keep the controller from destroying.
+      return List.of();
+    }
   }
 
   private void awaitReadiness(ClusterClient cluster, OperatorCommand command)

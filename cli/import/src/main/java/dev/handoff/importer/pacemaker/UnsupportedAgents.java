@@ -22,7 +22,7 @@ final class UnsupportedAgents {
   static @Nullable String findReason(Agent agent) {
     if (setsSourceAddress(agent)) {
       return "give the private-ip 'source: true' instead, and delete this resource in Pacemaker"
-          + " before you apply a spec. Otherwise, the node loses its routes when the address leaves."
+          + " before you switch over. Otherwise, the node loses its routes when the address leaves."
           + " Put what is colocated with this resource into the address's group."
           + " For the steps, run 'handoff manual from-pacemaker'";
     }

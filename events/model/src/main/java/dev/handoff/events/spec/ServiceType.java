@@ -133,7 +133,14 @@ public sealed interface ServiceType {
    */
   record InterfaceAddress(
       String address, int prefix, boolean loopback, @OmittedIfFalse boolean source)
-      implements ServiceType {}
+      implements ServiceType {
+
+    /**
+     * The routing protocol number that identifies the beacon's own rules and routes. The number is
+     * unassigned in iproute2's list of protocols.
+     */
+    public static final int ROUTING_PROTOCOL = 104;
+  }
 
   /** The service is started and stopped externally, and only monitored. */
   record External() implements ServiceType {}

@@ -10,6 +10,7 @@ import dev.handoff.beacon.loop.message.InspectionResult;
 import dev.handoff.beacon.loop.message.TaskResult;
 import dev.handoff.beacon.transport.LocalAddresses;
 import dev.handoff.events.spec.Address;
+import dev.handoff.events.spec.GroupSpec;
 import dev.handoff.events.spec.Service;
 import dev.handoff.events.spec.ServiceType;
 import java.io.IOException;
@@ -62,6 +63,22 @@ public final class AddressDriver implements ServiceDriver {
     this.watch = new AddressWatch(onAddressRemoved);
   }
 
+  /**
+   * Records which floating IPs the plan manages. An inspection changes nothing for any other
+   * address. If an address on this node becomes managed, its rules and routes are installed.
+   */
+  public void configure(List<GroupSpec> groups) {
+    for (GroupSpec group : groups) {
+      for (Service service : group.services()) {
+        if (service.kind() instanceof ServiceType.InterfaceAddress addressSpec
+            && routing.setManaged(addressSpec, group.options(service.name()).managed())) {
+          Task.runInBackground(() -> AddressRouting.addIpv6AddressLabel(addressSpec, new Task(0)));
+          routing.updateInBackground();
+        }
+      }
+    }
+  }
+
   @Override
   public InspectionResult inspect(Service service, Task task) throws InterruptedException {
     // Load the IP address library now, so that loading it does not delay a failover. A backup node
@@ -73,11 +90,13 @@ public final class AddressDriver implements ServiceDriver {
         return InspectionResult.IsStopped.withoutFindings();
       }
       Holders.recordInterface(parseAddress(addressSpecOf(service)), nic);
-      AddressRouting.addIpv6AddressLabel(addressSpecOf(service), task);
       watch.startWatching(parseAddress(addressSpecOf(service)), task.number());
       if (!addressSpecOf(service).loopback()) {
         routing.trackAddress(addressSpecOf(service));
         routing.updateInBackground();
+      }
+      if (routing.isManaged(addressSpecOf(service))) {
+        AddressRouting.addIpv6AddressLabel(addressSpecOf(service), task);
       }
       return new InspectionResult.Runs(null);
     } catch (IOException e) {

@@ -26,11 +26,7 @@ import org.jspecify.annotations.Nullable;
  * any time, so this class reconciles them after each change that the kernel reports.
  */
 final class AddressRouting {
-  /**
-   * The routing protocol number that identifies the beacon's own rules and routes. The number is
-   * unassigned in iproute2's list of protocols.
-   */
-  static final int PROTOCOL = 104;
+  static final int PROTOCOL = ServiceType.InterfaceAddress.ROUTING_PROTOCOL;
 
   private static final Duration UPDATE_TIMEOUT = Duration.ofSeconds(4);
 
@@ -47,6 +43,12 @@ final class AddressRouting {
   private final Map<InetAddress, ServiceType.InterfaceAddress> trackedAddresses =
       new ConcurrentHashMap<>();
 
+  /**
+   * The floating IPs whose rules and routes this beacon may change. An address that has left the
+   * plan keeps its state, so that the cleanup after its stop still happens.
+   */
+  private final Set<InetAddress> managedAddresses = ConcurrentHashMap.newKeySet();
+
   private final Set<String> listenerNames = ConcurrentHashMap.newKeySet();
   private volatile @Nullable String lastUpdateError;
   private volatile String wrongSourceWarning = "";
@@ -56,8 +58,8 @@ final class AddressRouting {
   }
 
   /**
-   * Registers a floating IP whose rules and routes must be maintained. They are installed by the
-   * next {@link #update}.
+   * Registers a floating IP that this node has. If the address is {@linkplain #setManaged managed},
+   * the next {@link #update} installs its rules and routes.
    */
   void trackAddress(ServiceType.InterfaceAddress addressSpec) {
     trackedAddresses.put(InetAddress.ofLiteral(addressSpec.address()), addressSpec);
@@ -65,6 +67,25 @@ final class AddressRouting {
     if (addressSpec.source()) {
       startListenerOnce("route-watch", KernelEvents::subscribeToRouteChanges);
     }
+  }
+
+  /**
+   * Sets whether the beacon may add and remove the rules and routes of a floating IP. Those of an
+   * unmanaged address stay as they are, because another tool may be in charge of it.
+   *
+   * @return whether a {@linkplain #trackAddress tracked} address has just become managed
+   */
+  boolean setManaged(ServiceType.InterfaceAddress addressSpec, boolean managed) {
+    InetAddress address = InetAddress.ofLiteral(addressSpec.address());
+    if (!managed) {
+      managedAddresses.remove(address);
+      return false;
+    }
+    return managedAddresses.add(address) && trackedAddresses.containsKey(address);
+  }
+
+  boolean isManaged(ServiceType.InterfaceAddress addressSpec) {
+    return managedAddresses.contains(InetAddress.ofLiteral(addressSpec.address()));
   }
 
   /** Updates the kernel's rules and routes. Returns the error message, or null on success. */
@@ -114,20 +135,26 @@ final class AddressRouting {
   private @Nullable String tryUpdateRulesAndRoutes(Task task) throws InterruptedException {
     try {
       List<Nic> nics = Nic.all();
+      Map<InetAddress, ServiceType.InterfaceAddress> managed = new HashMap<>(trackedAddresses);
+      managed.keySet().retainAll(managedAddresses);
       for (String family :
-          trackedAddresses.keySet().stream()
-              .map(AddressRouting::ipFamilyOption)
-              .distinct()
-              .toList()) {
-        updateRules(family, nics, task);
+          managed.keySet().stream().map(AddressRouting::ipFamilyOption).distinct().toList()) {
+        updateRules(family, managed.keySet(), nics, task);
       }
-      if (listenerNames.contains("route-watch")) {
-        updateRoutes(findFloatingSourceAddress(nics), task);
+      if (hasSource(trackedAddresses) && !hasSource(managed)) {
+        // The existing routes belong to an unmanaged address.
+        wrongSourceWarning = "";
+      } else if (listenerNames.contains("route-watch")) {
+        updateRoutes(findFloatingSourceAddress(managed, nics), task);
       }
       return null;
     } catch (IOException e) {
       return "its rules and routes cannot be set: " + e.getMessage();
     }
+  }
+
+  private static boolean hasSource(Map<InetAddress, ServiceType.InterfaceAddress> addresses) {
+    return addresses.values().stream().anyMatch(ServiceType.InterfaceAddress::source);
   }
 
   private void updateRoutes(SourceRoutes.@Nullable Source source, Task task)
@@ -167,10 +194,11 @@ final class AddressRouting {
         .orElse("");
   }
 
-  private void updateRules(String family, List<Nic> nics, Task task)
+  private static void updateRules(
+      String family, Set<InetAddress> addresses, List<Nic> nics, Task task)
       throws IOException, InterruptedException {
     Map<InetAddress, List<InetAddress>> ownAddressesByFloatingIp = new HashMap<>();
-    for (InetAddress address : trackedAddresses.keySet()) {
+    for (InetAddress address : addresses) {
       if (ipFamilyOption(address).equals(family)) {
         findInterfaceWithAddress(address, nics)
             .ifPresent(nic -> ownAddressesByFloatingIp.put(address, nic.ownAddresses(address)));
@@ -194,9 +222,9 @@ final class AddressRouting {
     }
   }
 
-  private SourceRoutes.@Nullable Source findFloatingSourceAddress(List<Nic> nics)
-      throws IOException {
-    for (var entry : trackedAddresses.entrySet()) {
+  private static SourceRoutes.@Nullable Source findFloatingSourceAddress(
+      Map<InetAddress, ServiceType.InterfaceAddress> addresses, List<Nic> nics) throws IOException {
+    for (var entry : addresses.entrySet()) {
       Nic nic = findInterfaceWithAddress(entry.getKey(), nics).orElse(null);
       if (entry.getValue().source()
           && nic != null
