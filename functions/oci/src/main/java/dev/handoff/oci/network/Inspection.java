@@ -2,10 +2,12 @@ package dev.handoff.oci.network;
 
 import com.oracle.bmc.core.VirtualNetwork;
 import com.oracle.bmc.core.model.GetPublicIpByPrivateIpIdDetails;
+import com.oracle.bmc.core.model.NatGateway;
 import com.oracle.bmc.core.model.PublicIp;
 import com.oracle.bmc.core.model.RouteRule;
 import com.oracle.bmc.core.model.Subnet;
 import com.oracle.bmc.core.model.Vnic;
+import com.oracle.bmc.core.requests.GetNatGatewayRequest;
 import com.oracle.bmc.core.requests.GetPublicIpByPrivateIpIdRequest;
 import com.oracle.bmc.core.requests.GetPublicIpRequest;
 import com.oracle.bmc.core.requests.GetSubnetRequest;
@@ -156,7 +158,11 @@ public final class Inspection {
     return switch (address) {
       case Address.PrivateIp ip -> checkPrivateIp(ip, vnicsByNode);
       case Address.PublicIp ip -> checkPublicIp(ip, vnicsByNode);
-      case Address.Route route -> route.tables().stream().flatMap(this::checkRouteTable).toList();
+      case Address.Route route ->
+          Stream.concat(
+                  route.tables().stream().flatMap(this::checkRouteTable),
+                  checkFallback(route, !vnicsByNode.isEmpty()))
+              .toList();
       case Address.ElasticIp other ->
           List.of(
               NetworkFinding.specError(
@@ -310,6 +316,44 @@ public final class Inspection {
                               .formatted(id, rule.getDestination())
                           + " changed at all",
                       "move that rule to a table of its own, or upgrade Handoff"));
+    };
+  }
+
+  /**
+   * Returns a finding if a route's fallback NAT gateway could not carry its traffic.
+   *
+   * @param isNetworkReadable whether other reads have succeeded, so that a 404 probably means that
+   *     the gateway is gone, and not that the caller lacks the permission
+   */
+  private Stream<NetworkFinding> checkFallback(Address.Route route, boolean isNetworkReadable) {
+    String id = route.fallback();
+    if (id == null) {
+      return Stream.of();
+    }
+    var request = GetNatGatewayRequest.builder().natGatewayId(id).build();
+    String gatewayName = "%s, the fallback of %s,".formatted(id, route.name());
+    String replace = "write an available NAT gateway into 'fallback' in the spec";
+    return switch (retries
+        .newReadScope()
+        .read("GetNatGateway", () -> network.getNatGateway(request).getNatGateway())) {
+      case OciResult.Failed<NatGateway> failed when isNetworkReadable && isNotFound(failed) ->
+          Stream.of(
+              NetworkFinding.fail(
+                  Check.FALLBACK,
+                  id,
+                  gatewayName + " does not exist, or may not be read",
+                  replace));
+      case OciResult.Failed<NatGateway> failed ->
+          Stream.of(
+              NetworkFinding.failedRead(
+                  Check.FALLBACK,
+                  gatewayName + " cannot be read: " + failed.detail(),
+                  "to have it checked, ask for NAT_GATEWAY_READ"));
+      case OciResult.Done<NatGateway>(var gateway)
+          when gateway.getLifecycleState() != NatGateway.LifecycleState.Available ->
+          Stream.of(
+              NetworkFinding.fail(Check.FALLBACK, id, gatewayName + " is not available", replace));
+      case OciResult.Done<NatGateway> _ -> Stream.of();
     };
   }
 

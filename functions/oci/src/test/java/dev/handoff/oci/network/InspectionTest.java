@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 class InspectionTest extends OciFaults {
 
   private List<NetworkFinding> findings(ClusterSpec spec) {
-    // Only the command inspects, with a person's rights.
+    // Inspect with a person's rights. OciCloudChecksTest uses those of the function.
     Principal person = fixture.server.user("ann");
     fixture.server.record(person, "operator", Map.of());
     try (OciClients clients = LocalClients.of(fixture.server, "handoff", person)) {
@@ -141,6 +141,18 @@ class InspectionTest extends OciFaults {
     NetworkFinding finding = only(Severity.FAIL, of(fixture.route()));
 
     assertTrue(finding.problem().contains(fixture.tables.getFirst()), finding.problem());
+  }
+
+  @Test
+  void aFallbackThatIsBeingDeletedFails() {
+    String gateway = fixture.vcn.natGateway("TERMINATING");
+
+    NetworkFinding finding =
+        only(
+            Severity.FAIL,
+            of(new Address.Route("route", "192.168.1.1/32", fixture.tables, false, gateway)));
+
+    assertEquals(gateway + ", the fallback of route, is not available", finding.problem());
   }
 
   @Test

@@ -11,6 +11,7 @@ import dev.handoff.dispatch.EventLog;
 import dev.handoff.dispatch.Metrics;
 import dev.handoff.dispatch.ScheduledChecks;
 import dev.handoff.events.WarningKind;
+import dev.handoff.events.spec.Address;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.NodeSpec;
 import dev.handoff.oci.attempt.OciTimeouts;
@@ -31,6 +32,7 @@ class OciCloudChecksTest extends CloudChecksContract {
 
   private final OciFixture.Site site = new OciFixture.Site();
   private OciFixture fixture = new OciFixture(site);
+  private String gateway = "";
 
   @BeforeEach
   void createNetwork() {
@@ -82,6 +84,8 @@ class OciCloudChecksTest extends CloudChecksContract {
             .withWarning(WarningKind.SOURCE_CHECK_ON),
         Change.of(
             "the backup loses its route to the store", "n2", "service gateway", this::cutOffBackup),
+        Change.of("a deleted fallback", null, "'fallback'", this::deleteGateway)
+            .withSpec(this::specWithNewGateway),
         Change.of(
             "a table gets an unknown kind of rule",
             null,
@@ -112,6 +116,17 @@ class OciCloudChecksTest extends CloudChecksContract {
     String table = fixture.vcn.routeTable();
     fixture.vcn.useRouteTable(fixture.n2, table);
     return undoneBy(() -> fixture.vcn.putRules(table, Vcn.defaultRoute("natgateway")));
+  }
+
+  private ClusterSpec specWithNewGateway() {
+    gateway = fixture.vcn.natGateway("AVAILABLE");
+    var route = new Address.Route("route", "192.168.1.1/32", fixture.tables, false, gateway);
+    return Samples.spec("web", fixture.spec.nodes(), List.of(route));
+  }
+
+  private UnaryOperator<ClusterSpec> deleteGateway() {
+    fixture.vcn.delete(gateway);
+    return _ -> specWithNewGateway();
   }
 
   private UnaryOperator<ClusterSpec> addUnknownRule() {

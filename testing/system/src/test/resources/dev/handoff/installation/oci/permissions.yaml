@@ -241,6 +241,7 @@ operations:
   UpdateSubnet: [SUBNET_UPDATE]
   DeleteSubnet: [SUBNET_DELETE, VCN_DETACH]
   UpdateInternetGateway: [INTERNET_GATEWAY_UPDATE]
+  GetNatGateway: [NAT_GATEWAY_READ]
   UpdateNatGateway: [NAT_GATEWAY_UPDATE]
   UpdateServiceGateway: [SERVICE_GATEWAY_UPDATE]
   UpdateLocalPeeringGateway: [LOCAL_PEERING_GATEWAY_UPDATE]
