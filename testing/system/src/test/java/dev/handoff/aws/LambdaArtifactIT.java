@@ -118,6 +118,17 @@ class LambdaArtifactIT {
     Answer answer = function.invoke(SCHEDULE);
 
     assertEquals(new Answer("{\"evaluated\":1}", false), answer);
+    // Nobody has tagged this network. The function has noticed that, and could make every read.
+    String checks =
+        function
+            .output()
+            .lines()
+            .filter(line -> line.contains("cloud-checks"))
+            .findFirst()
+            .orElse("");
+    assertTrue(
+        checks.contains("has no tag handoff") && checks.contains("\"unknown\":[]"),
+        function::output);
     assertEquals(world.spec.nodes().get(0).networkInterface(), world.interfaceOfElasticIp());
   }
 

@@ -60,6 +60,19 @@ class OciPrivateIpIT {
     assertEquals(moves, moves(), "nobody has moved it");
   }
 
+  @Test
+  void aTickNoticesThatTheBackupsVnicIsGone() throws Exception {
+    site.vcn.terminate(site.vnic("node2"));
+    apply(0);
+    site.powerOn("node1");
+    site.awaitSettled("node1");
+
+    site.tick();
+
+    site.await(
+        "the finding", () -> site.logs().contains("the cloud shows no " + site.vnic("node2")));
+  }
+
   private boolean isTold(String part) {
     return site.topics.messages(site.topic).stream().anyMatch(mail -> mail.title().contains(part));
   }

@@ -81,9 +81,7 @@ final class Trial {
   private Trial(RecipeFiles files, String morePackages, ToolFactory factory) throws Exception {
     recipe = files.recipe();
     spec = files.spec();
-    boolean needsOneSubnet = spec.addresses().anyMatch(Address.PrivateIp.class::isInstance);
-    List<Host> hosts = List.of(Host.NODE_A, needsOneSubnet ? Host.NODE_B_BESIDE_A : Host.NODE_B);
-    bed = TestBed.boot(files.suite(), hosts, files.packages() + morePackages, "");
+    bed = TestBed.boot(files.suite(), hostsFor(spec), files.packages() + morePackages, "");
     try {
       tool = factory.on(bed, files);
       setUp(files);
@@ -100,6 +98,12 @@ final class Trial {
   static Trial withHandoff(RecipeFiles files, String morePackages, Start start) throws Exception {
     return new Trial(
         files, morePackages, (bed, _) -> new HandoffTool(bed, files.build(), start, files));
+  }
+
+  /** Returns two nodes, which share a subnet only if the spec needs that. */
+  static List<Host> hostsFor(ClusterSpec spec) {
+    boolean needsOneSubnet = spec.addresses().anyMatch(Address.PrivateIp.class::isInstance);
+    return List.of(Host.NODE_A, needsOneSubnet ? Host.NODE_B_BESIDE_A : Host.NODE_B);
   }
 
   static Trial withKeepalived(RecipeFiles files) throws Exception {

@@ -40,7 +40,7 @@ public final class AwsAccount implements AutoCloseable {
   /**
    * The nodes get the placeholders {@code i-0aaa} and {@code eni-0aaa}, {@code i-0bbb} and so on.
    */
-  AwsAccount(String installation, List<Host> nodes) {
+  public AwsAccount(String installation, List<Host> nodes) {
     String vpc = ec2.createVpc(r -> r.cidrBlock("10.0.0.0/16")).vpc().vpcId();
     Map<String, String> subnets = new HashMap<>();
     for (Host node : nodes) {
