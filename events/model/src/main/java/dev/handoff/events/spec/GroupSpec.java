@@ -232,8 +232,7 @@ public record GroupSpec(
    * unmanaged services.
    */
   public List<Service> controlledServices() {
-    return exclusiveServices().stream()
-        .filter(service -> !(service.kind() instanceof ServiceType.External))
+    return exclusiveServicesExceptExternal().stream()
         .filter(service -> options(service.name()).managed())
         .toList();
   }
@@ -273,8 +272,14 @@ public record GroupSpec(
    * addresses from its interface.
    */
   public boolean hasExclusiveProgram() {
+    return !exclusivePrograms().isEmpty();
+  }
+
+  /** Returns the {@link #controlledServices} without the addresses on an interface. */
+  public List<Service> exclusivePrograms() {
     return controlledServices().stream()
-        .anyMatch(service -> !(service.kind() instanceof ServiceType.InterfaceAddress));
+        .filter(service -> !(service.kind() instanceof ServiceType.InterfaceAddress))
+        .toList();
   }
 
   public Optional<Resource> resource(String name) {
@@ -288,18 +293,26 @@ public record GroupSpec(
 
   /**
    * Returns the maximum time to stop the group, which is the sum of the stop timeouts of its
-   * exclusive services.
+   * exclusive services. External services are skipped, because Handoff does not stop them.
    */
   public Duration stopTime() {
-    return sumServiceTimeouts(Service::stopTimeout);
+    return sumTimeouts(exclusiveServicesExceptExternal(), Service::stopTimeout);
   }
 
   /**
    * Returns the maximum time to start the group, which is the sum of the start timeouts of its
-   * exclusive services.
+   * exclusive services. External services count, because a start waits for their checks.
    */
   public Duration startTime() {
-    return sumServiceTimeouts(Service::startTimeout);
+    return sumTimeouts(exclusiveServices(), Service::startTimeout);
+  }
+
+  /**
+   * Returns the maximum time to stop the exclusive services and start them again. External services
+   * are skipped, because Handoff does not restart them.
+   */
+  public Duration restartTime() {
+    return stopTime().plus(sumTimeouts(exclusiveServicesExceptExternal(), Service::startTimeout));
   }
 
   /**
@@ -310,15 +323,15 @@ public record GroupSpec(
     return "the group's total start-timeout of " + Durations.format(startTime());
   }
 
-  /**
-   * Returns the sum of one timeout over all exclusive services. External services are skipped,
-   * because Handoff neither starts nor stops them.
-   */
-  private Duration sumServiceTimeouts(Function<Service, Duration> timeoutOf) {
+  private List<Service> exclusiveServicesExceptExternal() {
     return exclusiveServices().stream()
         .filter(service -> !(service.kind() instanceof ServiceType.External))
-        .map(timeoutOf)
-        .reduce(Duration.ZERO, Duration::plus);
+        .toList();
+  }
+
+  private static Duration sumTimeouts(
+      List<Service> services, Function<Service, Duration> timeoutOf) {
+    return services.stream().map(timeoutOf).reduce(Duration.ZERO, Duration::plus);
   }
 
   /**

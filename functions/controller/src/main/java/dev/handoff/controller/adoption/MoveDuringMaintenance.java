@@ -274,8 +274,7 @@ record MoveDuringMaintenance(
    * is left out, because it receives no packets once the cloud has moved the address.
    */
   private Stream<Service> exclusivePrograms() {
-    return group.controlledServices().stream()
-        .filter(service -> !(service.kind() instanceof ServiceType.InterfaceAddress));
+    return group.exclusivePrograms().stream();
   }
 
   private Stream<Beat> beatsWithFreshInspection() {

@@ -1,0 +1,57 @@
+package dev.handoff.simulation.chaos;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import dev.handoff.events.OperatorCommand;
+import dev.handoff.events.Warning;
+import dev.handoff.events.WarningKind;
+import dev.handoff.simulation.fault.FaultKind;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/**
+ * The check of an {@code external} service has its {@code start-timeout} to pass on a new owner.
+ */
+final class ExternalStartTest extends ScriptedCluster {
+  private static final String SPEC =
+      """
+      cluster: c
+      link: {}
+      nodes: {a: {instance: i-1, interface: eni-1}, b: {instance: i-2, interface: eni-2}}
+      groups:
+        web:
+          resources:
+            ip: {type: elastic-ip, allocation: eipalloc-1}
+            httpd: {type: external, monitor: {tcp: 80}, start-timeout: 2m}
+      """;
+
+  /** Moves the group to b, where its check fails, and returns what lets the check pass. */
+  private Runnable moveToFailingNode() {
+    apply(boot(SPEC));
+    pass(Duration.ofMinutes(2));
+    Runnable repair = begin("b", FaultKind.SERVICE_AILS);
+    operate(OperatorCommand.Move.ordinary("web", "b", null));
+    return repair;
+  }
+
+  @Test
+  void aCheckThatPassesInTimeCompletesTheMove() {
+    queue.after(Duration.ofSeconds(30), moveToFailingNode());
+
+    pass(Duration.ofMinutes(5));
+
+    assertEquals("b", record().group("web").owner());
+  }
+
+  @Test
+  void aCheckThatNeverPassesPagesAsUsualAndIsRolledBackAtItsTimeout() {
+    moveToFailingNode();
+
+    pass(Duration.ofSeconds(65));
+    assertEquals(
+        List.of(WarningKind.GROUP_DOWN), criticalWarnings().stream().map(Warning::kind).toList());
+    pass(Duration.ofSeconds(75));
+    assertEquals("a", record().group("web").owner());
+  }
+}
