@@ -25,7 +25,8 @@ import org.jspecify.annotations.Nullable;
  * @param neverPassed the error of an {@link Unproven} service or monitor, or null if there is no
  *     such error. This error does not count as a failure
  * @param proving whether the node is still waiting for the first result of an unproven service or
- *     monitor, or has not yet inspected an unmanaged service under the current plan
+ *     monitor, or has not yet inspected an unmanaged service under the current plan. A service that
+ *     is starting has this flag if it waits for nothing but unproven monitors
  * @param failingFor how long the service's checks had been failing before the latest failure was
  *     counted (at most a day), or null if it was counted immediately. It is used only to determine
  *     when an outage started

@@ -17,18 +17,21 @@ import org.jspecify.annotations.Nullable;
  * @param occurrences the times of the most recent events, if the condition is a series of events
  * @param announced true if the operator already knows the cause, for example from another alert,
  *     which postpones the warning's own alert; otherwise null
+ * @param unexplainedSince when the known cause ended although the condition went on, or null if the
+ *     warning is announced, has never been, or has been raised
  */
 public record ActiveWarning(
     Warning warning,
     Instant since,
     @Nullable Instant raised,
     List<Instant> occurrences,
-    @Nullable Boolean announced) {
+    @Nullable Boolean announced,
+    @Nullable Instant unexplainedSince) {
 
   /** Returns an active warning whose cause no other alert has reported. */
   public static ActiveWarning unannounced(
       Warning warning, Instant since, @Nullable Instant raised, List<Instant> occurrences) {
-    return new ActiveWarning(warning, since, raised, occurrences, null);
+    return new ActiveWarning(warning, since, raised, occurrences, null, null);
   }
 
   /**
@@ -64,11 +67,16 @@ public record ActiveWarning(
    * The copy no longer counts as announced by another alert.
    */
   public ActiveWarning withAlert(Warning current, Instant now) {
-    return new ActiveWarning(current, since, now, occurrences, null);
+    return new ActiveWarning(current, since, now, occurrences, null, null);
   }
 
   public ActiveWarning withAnnouncement() {
-    return new ActiveWarning(warning, since, raised, occurrences, true);
+    return new ActiveWarning(warning, since, raised, occurrences, true, null);
+  }
+
+  /** Returns a copy whose known cause has ended now. */
+  public ActiveWarning withAnnouncementEnded(Instant now) {
+    return new ActiveWarning(warning, since, raised, occurrences, null, now);
   }
 
   public ActiveWarning {

@@ -14,7 +14,9 @@ import dev.handoff.controller.record.RequiredResources;
 import dev.handoff.controller.record.TakeoverReadiness;
 import dev.handoff.controller.serving.ServiceStatus;
 import dev.handoff.controller.serving.Serving;
+import dev.handoff.events.Beat;
 import dev.handoff.events.Hold;
+import dev.handoff.events.ResourceReport;
 import dev.handoff.events.Warning;
 import dev.handoff.events.WarningKind;
 import dev.handoff.events.spec.BeatSpec;
@@ -57,7 +59,7 @@ record Outages(ClusterRecord record, Serving serving, ClusterLiveness liveness) 
    */
   List<Warning> findConditions() {
     return record.appliedSpec().groups().stream()
-        .filter(this::shouldBeServed)
+        .filter(group -> shouldBeServed(group) && !awaitsOnlyUnprovenMonitors(group.name()))
         .flatMap(group ->
             findOutageReason(group).stream()
                 .map(why ->
@@ -188,6 +190,38 @@ record Outages(ClusterRecord record, Serving serving, ClusterLiveness liveness) 
 
   private boolean shouldBeServed(GroupSpec group) {
     return group.isManaged() && !record.maintenance() && !isExcludedFromAllNodes(record, group);
+  }
+
+  /**
+   * Returns whether the owner has the addresses, and its start waits only for monitors that have
+   * never passed. If a monitor is mistyped, that wait takes the whole start timeout although
+   * clients are served. Returns false if a later service has to wait too, because clients need it.
+   */
+  private boolean awaitsOnlyUnprovenMonitors(String groupName) {
+    GroupSpec group = record.spec().group(groupName).orElse(null);
+    Assignment assignment = record.group(groupName);
+    if (group == null
+        || record.hold() != null
+        || !(liveness.verdictOf(assignment.owner()) instanceof LivenessVerdict.Alive(Beat beat, _))
+        || !assignment.ordersStart(beat.node(), beat.boot())
+        || !assignment.haveAddressesArrived()
+        || failsOutsideCheck(group, beat.node())) {
+      return false;
+    }
+    var eligibility = new Eligibility(record, group, beat);
+    List<Service> notUp =
+        group.withResources(RequiredResources.of(group)).services().stream()
+            .filter(service -> !eligibility.isServiceUp(service))
+            .toList();
+    return !notUp.isEmpty()
+        && notUp.stream().allMatch(service -> isWaitingForUnprovenMonitor(service, beat));
+  }
+
+  private boolean isWaitingForUnprovenMonitor(Service service, Beat beat) {
+    return record.unproven().hasUnprovenMonitor(service.name())
+        && beat.resource(service.name())
+            .filter(report -> report.state() == ResourceReport.State.STARTING && report.proving())
+            .isPresent();
   }
 
   /**

@@ -4,9 +4,7 @@ import dev.handoff.controller.eligibility.Eligibility;
 import dev.handoff.controller.eligibility.Obstacle;
 import dev.handoff.controller.liveness.ClusterLiveness;
 import dev.handoff.controller.record.ActiveWarning;
-import dev.handoff.controller.record.Assignment;
 import dev.handoff.controller.record.ClusterRecord;
-import dev.handoff.controller.record.RequiredResources;
 import dev.handoff.controller.record.RuntimeConstraint;
 import dev.handoff.events.Beat;
 import dev.handoff.events.ResourceReport;
@@ -16,9 +14,9 @@ import dev.handoff.events.WarningDefinition.Trait;
 import dev.handoff.events.WarningKind;
 import dev.handoff.events.spec.GroupSpec;
 import dev.handoff.events.spec.NodeSpec;
-import dev.handoff.events.spec.Service;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -28,13 +26,6 @@ record WarningDelay(ClusterRecord record, ClusterLiveness liveness, Instant now)
 
   /** The interval at which an alert is repeated while its condition persists. */
   static final Duration REMINDER_INTERVAL = Duration.ofDays(1);
-
-  /**
-   * How much later {@code group-down} is raised while a start waits for a monitor that has never
-   * passed. It equals the default start timeout, and is fixed so that a real hang is still reported
-   * within three minutes.
-   */
-  private static final Duration UNPROVEN_MONITOR_GRACE = Duration.ofSeconds(60);
 
   /**
    * Returns whether an alert is due: the first one, the daily reminder, or one because the
@@ -55,41 +46,15 @@ record WarningDelay(ClusterRecord record, ClusterLiveness liveness, Instant now)
   /** Returns how long a condition must last before its first alert. */
   Duration delayBeforeFirstAlert(ActiveWarning active, Warning warning) {
     WarningDefinition definition = warning.kind().definition();
-    return definition
-        .delay(warning.mild() || active.isAnnounced())
-        .plus(gracePeriodForRestart(warning))
-        .plus(mayBeCausedByMistypedMonitor(warning) ? UNPROVEN_MONITOR_GRACE : Duration.ZERO);
-  }
-
-  /**
-   * Returns whether a group counts as down only because its owner waits for a monitor that has
-   * never passed. If the monitor is mistyped, that wait takes the whole start timeout although
-   * clients are served. Returns false if a later service has to wait too, because clients need it.
-   */
-  private boolean mayBeCausedByMistypedMonitor(Warning warning) {
-    if (warning.kind() != WarningKind.GROUP_DOWN) {
-      return false;
+    Duration delay = definition.delay(warning.mild() || active.isAnnounced());
+    Instant unexplainedSince = active.unexplainedSince();
+    if (unexplainedSince != null) {
+      // Count the usual delay from the end of the announcement. The cap keeps a cause that comes
+      // and goes from postponing the alert for ever.
+      Duration announcedFor = Duration.between(active.since(), unexplainedSince);
+      delay = Collections.min(List.of(delay.plus(announcedFor), definition.delay(true)));
     }
-    GroupSpec group = record.spec().group(Objects.requireNonNull(warning.group())).orElse(null);
-    Assignment assignment = record.group(warning.group());
-    Beat beat = liveness.heartbeatOf(assignment.owner()).orElse(null);
-    if (group == null || beat == null || !assignment.ordersStart(beat.node(), beat.boot())) {
-      return false;
-    }
-    var eligibility = new Eligibility(record, group, beat);
-    List<Service> notUp =
-        group.withResources(RequiredResources.of(group)).services().stream()
-            .filter(service -> !eligibility.isServiceUp(service))
-            .toList();
-    return !notUp.isEmpty()
-        && notUp.stream().allMatch(service -> isStartingWithUnprovenMonitor(service, beat));
-  }
-
-  private boolean isStartingWithUnprovenMonitor(Service service, Beat beat) {
-    return record.unproven().hasUnprovenMonitor(service.name())
-        && beat.resource(service.name())
-            .filter(report -> report.state() == ResourceReport.State.STARTING)
-            .isPresent();
+    return delay.plus(gracePeriodForRestart(warning));
   }
 
   /**
@@ -100,30 +65,63 @@ record WarningDelay(ClusterRecord record, ClusterLiveness liveness, Instant now)
     return Optional.ofNullable(warning.group())
         .filter(_ -> warning.kind().hasTrait(Trait.ALLOWS_A_RESTART))
         .flatMap(record.spec()::group)
-        .map(group -> group.stopTime().plus(group.startTime()))
+        .map(GroupSpec::restartTime)
         .orElse(Duration.ZERO);
   }
 
   /**
-   * Returns whether the operator already knows the cause of a condition, because an operator caused
-   * it or another alert has reported it. The warning is then raised after a longer delay.
+   * Returns the warning with its announcement begun or ended. An announced warning is raised after
+   * a longer delay, but only while the operator knows its cause. For example, a backup is off, and
+   * then returns with a service that does not start.
    */
-  boolean isCauseKnownToOperator(Warning warning) {
+  ActiveWarning updateAnnouncement(ActiveWarning active) {
+    if (active.raised() != null) {
+      return active;
+    }
+    if (isCauseKnownToOperator(active)) {
+      return active.withAnnouncement();
+    }
+    return active.isAnnounced() ? active.withAnnouncementEnded(now) : active;
+  }
+
+  /**
+   * Returns whether the operator already knows the cause of a condition, because an operator caused
+   * it or another alert has reported it. A known absence of a node lasts until the node has started
+   * its services.
+   */
+  private boolean isCauseKnownToOperator(ActiveWarning active) {
+    Warning warning = active.warning();
     GroupSpec group =
         Optional.ofNullable(warning.group()).flatMap(record.spec()::group).orElse(null);
     if (warning.kind() == WarningKind.NEVER_PASSED) {
-      return record.unproven().ranNowhere(Objects.requireNonNull(warning.resource()))
-          && record.constraints().stream()
-              .anyMatch(c ->
-                  c.kind() == RuntimeConstraint.Kind.START_FAILED
-                      && c.group().equals(warning.group()));
+      // The alert about a failed first start stays valid when the group settles on the last node.
+      return active.isAnnounced()
+          || (record.unproven().ranNowhere(Objects.requireNonNull(warning.resource()))
+              && record.constraints().stream()
+                  .anyMatch(c ->
+                      c.kind() == RuntimeConstraint.Kind.START_FAILED
+                          && c.group().equals(warning.group())));
     }
     return warning.kind() == WarningKind.CANNOT_FAIL_OVER
         && group != null
         && record.spec().nodes().stream()
             .map(NodeSpec::name)
             .filter(node -> !node.equals(record.group(group.name()).owner()))
-            .allMatch(node -> operatorKnowsNodeIsIneligible(group, node));
+            .allMatch(node ->
+                operatorKnowsNodeIsIneligible(group, node)
+                    || (active.isAnnounced() && isComingUp(group, node)));
+  }
+
+  /** Returns whether a node is starting one of the group's services, and none has failed there. */
+  private boolean isComingUp(GroupSpec group, String node) {
+    List<ResourceReport> reports =
+        liveness.heartbeatOf(node).stream()
+            .flatMap(
+                beat -> group.services().stream().flatMap(s -> beat.resource(s.name()).stream()))
+            .toList();
+    return reports.stream().anyMatch(report -> report.state() == ResourceReport.State.STARTING)
+        && reports.stream()
+            .allMatch(report -> record.node(node).failures(report.resource()).count() == 0);
   }
 
   /**

@@ -134,10 +134,7 @@ public final class Warnings {
     List<ActiveWarning> kept = new ArrayList<>();
     WarningDelay warningDelay =
         new WarningDelay(record.withWarnings(List.copyOf(tracked.values())), liveness, now);
-    tracked.replaceAll((_, active) ->
-        active.raised() == null && warningDelay.isCauseKnownToOperator(active.warning())
-            ? active.withAnnouncement()
-            : active);
+    tracked.replaceAll((_, active) -> warningDelay.updateAnnouncement(active));
     for (ActiveWarning active : tracked.values()) {
       if (kept.size() >= MAX_ACTIVE_WARNINGS
           && active.raised() == null

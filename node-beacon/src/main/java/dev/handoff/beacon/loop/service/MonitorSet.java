@@ -195,6 +195,16 @@ public final class MonitorSet {
     return null;
   }
 
+  /** Returns whether all monitors pass, except for some that have never passed on any node. */
+  boolean awaitsOnlyUnprovenChecks() {
+    return !allOk()
+        && monitorStates.stream()
+            .allMatch(state ->
+                state.isInStartDelay()
+                    || state.lastResult instanceof TaskResult.Ok
+                    || hasNeverPassedOnAnyNode(state));
+  }
+
   /** Switches to the normal intervals once the service is up. */
   void switchToNormalIntervals() {
     fastPollInterval = null;

@@ -53,9 +53,12 @@ record ServiceReport(
   /**
    * Returns whether a running service has a new definition or monitor that has neither passed nor
    * failed yet. This includes a service that still runs with its previous definition, because the
-   * new definition is then untested.
+   * new definition is then untested, and a start that waits only for a new monitor.
    */
   private boolean awaitsResultOfNewDefinition() {
+    if (phase instanceof Phase.Verifying) {
+      return health.monitors().awaitsOnlyUnprovenChecks();
+    }
     return phase instanceof Phase.Running
         && (health.monitors().awaitsResultOfUnprovenCheck()
             || health.failures().isUnproven()

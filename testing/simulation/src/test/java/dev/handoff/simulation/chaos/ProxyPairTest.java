@@ -157,7 +157,7 @@ class ProxyPairTest extends ScriptedCluster {
     assertTrue(runsOn("a"));
 
     begin("b", FaultKind.SERVICE_HANGS);
-    pass(Duration.ofSeconds(8));
+    pass(Duration.ofSeconds(10));
 
     assertEquals(new Place.AtNode("a"), place());
   }

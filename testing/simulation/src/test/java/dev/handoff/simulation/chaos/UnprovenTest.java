@@ -144,7 +144,7 @@ final class UnprovenTest extends ScriptedCluster {
   @Test
   void aFailoverDoesNotEndTheWarningAboutAMistypedMonitor() {
     start(spec(HTTPD));
-    // The next start waits for the monitor until the timeout. A wait of 50 s would page.
+    // The next start waits for the monitor until the timeout.
     apply(spec(MISTYPED.replace("monitor:", "start-timeout: 20s, monitor:")));
     pass(Duration.ofMinutes(1));
 
@@ -220,14 +220,41 @@ final class UnprovenTest extends ScriptedCluster {
   }
 
   @Test
-  void anUnprovenMonitorDefersThePageForAHungStartByAMinuteAtMost() {
+  void aLongWaitForAMistypedMonitorPagesNobody() {
+    start(spec(HTTPD));
+    apply(spec(MISTYPED.replace("}}", "}, start-timeout: 10m}")));
+    pass(Duration.ofMinutes(1));
+
+    begin("a", FaultKind.NODE_CRASH);
+    pass(Duration.ofMinutes(15));
+
+    assertEquals(List.of("b"), running("httpd"));
+    assertEquals(List.of(), criticalWarnings());
+  }
+
+  @Test
+  void aProvenMonitorThatFailsBesideAMistypedOnePages() {
+    String service = "httpd: {type: systemd, unit: httpd, start-timeout: 10m, monitor: [%s]}";
+    start(spec(service.formatted("{tcp: 80}")));
+    apply(spec(service.formatted("{tcp: 80}, {tcp: 81}")));
+    pass(Duration.ofMinutes(1));
+    begin("b", FaultKind.SERVICE_AILS, 0);
+
+    begin("a", FaultKind.NODE_CRASH);
+    pass(Duration.ofSeconds(75));
+
+    assertEquals(WarningKind.GROUP_DOWN, criticalWarnings().getFirst().kind());
+  }
+
+  @Test
+  void anUnprovenMonitorDoesNotDeferThePageForAHungStart() {
     start(spec(HTTPD));
     apply(spec(MISTYPED.replace("}}", "}, start-timeout: 10m}")));
     pass(Duration.ofMinutes(1));
     begin("b", FaultKind.START_HANGS);
 
     operate(OperatorCommand.Move.ordinary("web", "b", null));
-    pass(Duration.ofMinutes(2));
+    pass(Duration.ofSeconds(58));
 
     assertEquals(WarningKind.GROUP_DOWN, criticalWarnings().getFirst().kind());
   }
