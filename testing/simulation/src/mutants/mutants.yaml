@@ -361,8 +361,8 @@ beacon/loop/time/PauseDetector:
     becomes: "Math.min(workDueNanos, "
 beacon/loop/peer/PeerWatch:
   - name: does not notice that a peer goes on beating
-    was: "|| old.sequence() != fresh.sequence();"
-    becomes: ";"
+    was: "|| old.sequence() != fresh.sequence()) {"
+    becomes: ") {"
   - name: holds its own freeze against its peers
     was: "void resetAfterPause(long nowNanos) {\n    lastSeen.clear();"
     becomes: "void resetAfterPause(long nowNanos) {"

@@ -46,6 +46,11 @@ import org.jspecify.annotations.Nullable;
  *     null if it uses none
  * @param kills the most recent SIGKILL of each service that the beacon has killed recently, at most
  *     {@value KillReport#MAX_PER_BEAT} in total
+ * @param firstFailedBeat the sequence number at which the node's heartbeats began to fail, if they
+ *     have lately failed for a whole interval, and otherwise null. The node could neither read
+ *     orders nor report meanwhile
+ * @param upFor for each exclusive program of a group with an outside check, the time since it came
+ *     up, if that is less than its start timeout. It may not answer from outside yet
  */
 @RecordBuilder
 public record BeaconReport(
@@ -62,7 +67,9 @@ public record BeaconReport(
     Map<String, String> notPrimary,
     Map<String, String> probeErrors,
     @Nullable String floatingNameServer,
-    List<KillReport> kills)
+    List<KillReport> kills,
+    @Nullable Long firstFailedBeat,
+    Map<String, Duration> upFor)
     implements BeaconReportBuilder.With {
 
   /**
@@ -75,7 +82,7 @@ public record BeaconReport(
   public static final BeaconReport EMPTY =
       new BeaconReport(
           null, null, null, null, null, null, false, false, null, List.of(), Map.of(), Map.of(),
-          null, List.of());
+          null, List.of(), null, Map.of());
 
   public BeaconReport {
     version = sanitiseText(version);
@@ -92,6 +99,19 @@ public record BeaconReport(
             .toList();
     notPrimary = sanitiseReasons(notPrimary, MAX_REASON_LENGTH);
     probeErrors = sanitiseReasons(probeErrors, Beat.MAX_LENGTH);
+    upFor = sanitiseDurations(upFor);
+  }
+
+  private static Map<String, Duration> sanitiseDurations(Map<String, Duration> durations) {
+    Map<String, Duration> sanitised = new TreeMap<>();
+    durations.entrySet().stream()
+        .limit(Beat.MAX_ELEMENTS)
+        .filter(each -> !each.getValue().isNegative())
+        .forEach(each ->
+            sanitised.put(
+                PlainText.line(each.getKey(), Beat.MAX_LENGTH),
+                Duration.ofSeconds(each.getValue().toSeconds())));
+    return SortedCopy.of(sanitised);
   }
 
   private static Map<String, String> sanitiseReasons(Map<String, String> reasons, int maxLength) {

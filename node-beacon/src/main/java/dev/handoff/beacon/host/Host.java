@@ -98,7 +98,8 @@ public final class Host {
             "systemctl",
             new ClusterUnits(Path.of("/run"), System.getenv()),
             state.unitAliases(),
-            this::onServiceDown);
+            this::onServiceDown,
+            this::onServiceRestarted);
     this.ocf = new OcfDriver(state, config.allowed());
     this.localIps =
         new LocalIps(config.node(), config.networkInterface(), Transports.localAddresses(config));
@@ -432,6 +433,10 @@ public final class Host {
 
   private void onServiceDown(long taskNumber) {
     events.accept(new Event.WentDown(taskNumber));
+  }
+
+  private void onServiceRestarted(long taskNumber) {
+    events.accept(new Event.Restarted(taskNumber));
   }
 
   private ServiceDriver driverFor(Service service) {

@@ -13,6 +13,7 @@ import dev.handoff.beacon.loop.message.FailureRecord;
 import dev.handoff.beacon.loop.message.Identity;
 import dev.handoff.beacon.loop.message.Outbox;
 import dev.handoff.beacon.loop.message.SavedLease;
+import dev.handoff.beacon.loop.message.Status;
 import dev.handoff.beacon.loop.orders.AcceptedOrders;
 import dev.handoff.beacon.loop.orders.PlanKeeper;
 import dev.handoff.beacon.loop.peer.PeerLink;
@@ -198,7 +199,8 @@ public final class BeaconLoop {
         scheduler.onBeatFailed(e.sequence());
         out.warn("heartbeat " + e.sequence() + " failed: " + e.detail());
       }
-      case Event.PeersRead e -> peers.onPeersRead(e.reading(), e.beats(), nowNanos);
+      case Event.PeersRead e ->
+          peers.onPeersRead(e.reading(), e.beats(), scheduler.isFailing(), nowNanos);
       case Event.PeersUnreadable e -> peers.onReadFailed(e.reading());
       case Event.LinkOpened e -> link.onSocketOpened(e.endpoint());
       case Event.PeerMessage e -> {
@@ -223,6 +225,7 @@ public final class BeaconLoop {
       case Event.ProcessExited e ->
           registry.forEachService(m -> m.onProcessExited(e.task(), e.detail(), nowNanos, out));
       case Event.WentDown e -> registry.forEachService(m -> m.onReportedDown(e.task()));
+      case Event.Restarted e -> registry.forEachService(m -> m.onRestarted(e.task(), nowNanos));
       case Event.Probed e -> probes.onProbeResult(e.task(), e.measurement(), nowNanos, out);
       case Event.ShutdownAsked e -> {
         if (e.keepServices()) {
@@ -481,7 +484,8 @@ public final class BeaconLoop {
     long sequence = scheduler.recordBeatSent(status.urgentContent(), nowNanos);
     link.onBeatSent(sequence);
     Duration uptime = Duration.ofNanos(nowNanos);
-    out.add(new Action.Publish(new BeatDraft(self, sequence, uptime, kind, status.publish())));
+    Status published = status.publish(scheduler.firstFailedBeat(nowNanos), nowNanos);
+    out.add(new Action.Publish(new BeatDraft(self, sequence, uptime, kind, published)));
     return sequence;
   }
 

@@ -179,6 +179,7 @@ public final class Meter {
           Event.StopEnded _,
           Event.ProcessExited _,
           Event.WentDown _,
+          Event.Restarted _,
           Event.Probed _,
           Event.ShutdownAsked _ -> {}
     }

@@ -66,6 +66,9 @@ public final class LoopHarness {
   public boolean storeAway;
   boolean peersAway;
 
+  /** Whether the store refuses heartbeats, although it answers reads. */
+  boolean refusesBeats;
+
   /** So many of the next beats get no answer, not even an error. */
   int beatsToLose;
 
@@ -316,7 +319,7 @@ public final class LoopHarness {
     long sequence = action.draft().sequence();
     if (beatsToLose > 0) {
       beatsToLose--;
-    } else if (storeAway) {
+    } else if (storeAway || refusesBeats) {
       answer(storeDelay, new Event.BeatFailed(sequence, "cut"));
     } else {
       if (answersUrgentBeats && action.draft().kind() != BeatDraft.Kind.ORDINARY) {

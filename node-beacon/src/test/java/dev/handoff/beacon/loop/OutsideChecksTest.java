@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.handoff.beacon.Plans;
 import dev.handoff.beacon.loop.message.Action;
+import dev.handoff.beacon.loop.message.Event;
 import dev.handoff.beacon.loop.message.MonitorTarget;
 import dev.handoff.beacon.loop.message.TaskResult;
 import dev.handoff.events.Orders;
@@ -24,6 +25,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /** A backup checks a group as a client would. */
@@ -142,6 +144,18 @@ class OutsideChecksTest {
     world.order(1, Role.ACTIVE);
     learnsOf(world, "first");
     return world;
+  }
+
+  @Test
+  void theOwnerReportsARestartOfItsProgramUntilTheStartTimeout() {
+    LoopHarness world = owner(PROXY);
+    world.run(PROXY.startTimeout().plusSeconds(2));
+    assertEquals(Map.of(), world.lastBeat().beacon().upFor());
+
+    world.feed(new Event.Restarted(world.service("proxy").instance));
+    world.run(Duration.ofSeconds(2));
+
+    assertEquals(Set.of("proxy"), world.lastBeat().beacon().upFor().keySet());
   }
 
   private static void learnsOf(LoopHarness world, String boot) {

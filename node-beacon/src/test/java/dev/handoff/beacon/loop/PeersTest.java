@@ -17,6 +17,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Watching peers: beats every second, lost after four. */
 class PeersTest {
@@ -158,6 +160,39 @@ class PeersTest {
     assertTrue(world.beats().stream().allMatch(beat -> beat.missed().isEmpty()));
   }
 
+  /** The store may have been down for the peer too, for reads and writes or only for writes. */
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void doesNotCountTheTimeInWhichTheStoreWasDown(boolean failsReads) {
+    LoopHarness world = LoopHarness.backup(PLAN);
+    storeBeat(world, 1);
+    world.run(Duration.ofSeconds(1));
+    world.refusesBeats = true;
+    world.peersAway = failsReads;
+    world.run(Duration.ofSeconds(20));
+
+    world.refusesBeats = false;
+    world.peersAway = false;
+
+    world.run(Duration.ofSeconds(2));
+    assertTrue(world.beats().stream().allMatch(beat -> beat.missed().isEmpty()));
+    world.run(Duration.ofSeconds(4));
+    assertEquals(1, world.lastBeat().missed().size());
+  }
+
+  @Test
+  void reportsAPeerAlthoughEveryOtherReadFails() {
+    LoopHarness world = LoopHarness.backup(PLAN);
+    storeBeat(world, 1);
+
+    for (int second = 0; second < 12; second++) {
+      world.peersAway = second % 2 == 1;
+      world.run(Duration.ofSeconds(1));
+    }
+
+    assertEquals(1, world.lastBeat().missed().size());
+  }
+
   @Test
   void measuresFromFirstReplyToLastRequest() {
     LoopHarness world = LoopHarness.backup(PLAN);
@@ -193,7 +228,7 @@ class PeersTest {
     PeerWatch watch = new PeerWatch();
     watch.configure(PLAN.watch(), Plans.BEAT);
     watch.advance(0, new Outbox());
-    watch.onPeersRead(77, List.of(new PeerBeat("key-b", "boot-b", 1)), 1);
+    watch.onPeersRead(77, List.of(new PeerBeat("key-b", "boot-b", 1)), false, 1);
 
     assertEquals(Plans.BEAT.interval().toNanos(), watch.nextWakeNanos());
   }

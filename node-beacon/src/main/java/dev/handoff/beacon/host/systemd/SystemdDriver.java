@@ -49,6 +49,7 @@ public final class SystemdDriver implements ServiceDriver {
   private final UnitMembers members;
   private final BlockedMembers blockedMembers;
   private final LongConsumer onUnitDown;
+  private final LongConsumer onUnitRestarted;
   private final Map<String, RunningUnit> runningUnits = new ConcurrentHashMap<>();
 
   /** Orders the registrations of units, so that an older one cannot overwrite a newer one. */
@@ -65,15 +66,21 @@ public final class SystemdDriver implements ServiceDriver {
    * @param aliases remembers the units behind the aliases in the spec
    * @param onUnitDown called when a unit stops unexpectedly, with the number of the task that
    *     started the unit or found it running
+   * @param onUnitRestarted called with the same number when something else has restarted a unit
    */
   public SystemdDriver(
-      String systemctl, ClusterUnits units, UnitAliases aliases, LongConsumer onUnitDown) {
+      String systemctl,
+      ClusterUnits units,
+      UnitAliases aliases,
+      LongConsumer onUnitDown,
+      LongConsumer onUnitRestarted) {
     this.systemctl = new Systemctl(systemctl);
     this.units = units;
     this.aliases = aliases;
     this.members = new UnitMembers(this.systemctl, aliases);
     this.blockedMembers = new BlockedMembers(this.systemctl, members);
     this.onUnitDown = onUnitDown;
+    this.onUnitRestarted = onUnitRestarted;
   }
 
   /** Updates drop-ins and returns whether anything changed. */
@@ -671,7 +678,11 @@ public final class SystemdDriver implements ServiceDriver {
 
   private void startWatchingUnit(Service service, Task task) {
     Runnable reportDown = () -> onUnitDown.accept(task.number());
-    UnitWatch watch = new UnitWatch(() -> queryUnitStateForWatch(service, reportDown), reportDown);
+    UnitWatch watch =
+        new UnitWatch(
+            () -> queryUnitStateForWatch(service, reportDown),
+            reportDown,
+            () -> onUnitRestarted.accept(task.number()));
     PlannedRestart restart = new PlannedRestart(System.nanoTime(), PackageManager::isRunning);
     stopWatchingUnit(
         runningUnits.put(service.name(), new RunningUnit(unitName(service), watch, restart)));

@@ -32,8 +32,12 @@ final class UnitWatch implements Runnable {
 
   private final Supplier<@Nullable UnitProperties> queryUnit;
   private final Runnable onUnitDown;
+  private final Runnable onUnitRestarted;
   private final AtomicBoolean hasReported = new AtomicBoolean();
   private volatile boolean stopped;
+
+  /** When the unit last became active, or zero if the watch has not seen it active yet. */
+  private volatile long activeSinceNanos;
 
   /**
    * Creates a watch without starting it.
@@ -41,10 +45,13 @@ final class UnitWatch implements Runnable {
    * @param queryUnit returns the unit's current properties, or null if the watch should ask again
    *     later
    * @param onUnitDown called once if the unit goes down
+   * @param onUnitRestarted called each time the unit has become active again
    */
-  UnitWatch(Supplier<@Nullable UnitProperties> queryUnit, Runnable onUnitDown) {
+  UnitWatch(
+      Supplier<@Nullable UnitProperties> queryUnit, Runnable onUnitDown, Runnable onUnitRestarted) {
     this.queryUnit = queryUnit;
     this.onUnitDown = onUnitDown;
+    this.onUnitRestarted = onUnitRestarted;
   }
 
   /**
@@ -82,6 +89,9 @@ final class UnitWatch implements Runnable {
         }
         return;
       }
+      if (state != null && state.isActive()) {
+        reportIfRestarted(state);
+      }
       if (state != null && state.isActive() && state.mainPid() == 0) {
         if (!state.hasProcesses()) {
           return; // Stop watching, because the unit has no process to wait for.
@@ -98,6 +108,13 @@ final class UnitWatch implements Runnable {
       Thread.sleep(pause);
       pause = nextBackoff(pause);
     }
+  }
+
+  private void reportIfRestarted(UnitProperties activeUnit) {
+    if (activeSinceNanos != 0 && activeSinceNanos != activeUnit.activeSinceNanos()) {
+      onUnitRestarted.run();
+    }
+    activeSinceNanos = activeUnit.activeSinceNanos();
   }
 
   /**

@@ -7,6 +7,7 @@ import dev.handoff.events.spec.SelfFencing;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Decides when to send each heartbeat. The scheduler waits for one heartbeat at a time. If the
@@ -52,6 +53,12 @@ public final class BeatScheduler {
    */
   private static final int MAX_UNANSWERED = 16;
 
+  /**
+   * How long heartbeats report that earlier ones have failed. It covers a scheduled run of the
+   * controller, in case the run that the first of them invokes fails.
+   */
+  private static final Duration GAP_REPORT_TIME = Duration.ofSeconds(90);
+
   /** The send time and the content of a heartbeat. */
   record SentBeat(long atNanos, UrgentContent content) {}
 
@@ -87,6 +94,14 @@ public final class BeatScheduler {
 
   private long consecutiveFailures;
   private long firstAttemptNanos;
+
+  /** The sequence number of the first heartbeat since the last acknowledged one. */
+  private long firstAttemptSequence;
+
+  /** The value of {@link #firstAttemptSequence} when heartbeats last failed for an interval. */
+  private long gapSequence;
+
+  private long gapReportedUntilNanos;
   private long fastUntilNanos;
   private long quietDelayNanos;
   private boolean quiet;
@@ -241,6 +256,14 @@ public final class BeatScheduler {
     return isFailing() && nowNanos - firstAttemptNanos >= intervalNanos;
   }
 
+  /**
+   * Returns the sequence number at which heartbeats began to fail, or null unless they have lately
+   * failed for a whole interval.
+   */
+  public @Nullable Long firstFailedBeat(long nowNanos) {
+    return nowNanos < gapReportedUntilNanos ? gapSequence : null;
+  }
+
   /** Returns how long a heartbeat may take before it counts as failed. */
   public long timeoutNanos() {
     return Math.max(intervalNanos, Nanos.of(MIN_TIMEOUT));
@@ -257,6 +280,12 @@ public final class BeatScheduler {
    */
   public long recordBeatSent(UrgentContent content, long nowNanos) {
     sequence++;
+    if (hasFailedForAnInterval(nowNanos)) {
+      gapSequence = firstAttemptSequence;
+      gapReportedUntilNanos = Nanos.after(nowNanos, GAP_REPORT_TIME);
+    } else if (!isFailing() && !isInFlight()) {
+      firstAttemptSequence = sequence;
+    }
     awaitedSinceNanos = isInFlight() ? awaitedSinceNanos : nowNanos;
     firstAttemptNanos = isFailing() ? firstAttemptNanos : awaitedSinceNanos;
     inFlightSequence = sequence;

@@ -89,6 +89,14 @@ public sealed interface Event {
    */
   record WentDown(long task) implements Event {}
 
+  /**
+   * Another supervisor, such as systemd, has restarted a service, for example in a deployment. That
+   * can be so quick that no monitor notices it.
+   *
+   * @param task the task number of the service's start, or of the inspection that found it running
+   */
+  record Restarted(long task) implements Event {}
+
   /** One run of a probe has finished. */
   record Probed(long task, Measurement measurement) implements Event {}
 

@@ -24,6 +24,10 @@ import org.jspecify.annotations.Nullable;
  * read, so that a slow read cannot make a live peer look dead. The heartbeats are read once per
  * interval, and again when a peer may have timed out. A peer is never reported because a read
  * failed, or if it has never sent a heartbeat.
+ *
+ * <p>The time does not count while this node's own reads or heartbeats fail, because the store may
+ * be down for the peer too. Otherwise the first node to get through after an outage would report
+ * all others.
  */
 public final class PeerWatch {
 
@@ -52,12 +56,22 @@ public final class PeerWatch {
   private long nextRegularReadNanos;
 
   /**
+   * The request time of the first read since the store last worked for this node, or {@link
+   * Nanos#NEVER} if the latest read has shown that it works.
+   */
+  private long storeInDoubtSinceNanos = Nanos.NEVER;
+
+  /**
    * A peer's newest heartbeat, with the times at which it was first seen and last confirmed to be
    * the newest.
+   *
+   * @param countedFromNanos the time at which it was first seen, plus the length of the store's
+   *     outages since
    */
-  private record LastSeen(String boot, long sequence, long firstSeenNanos, long confirmedNanos) {
+  private record LastSeen(
+      String boot, long sequence, long firstSeenNanos, long countedFromNanos, long confirmedNanos) {
     long timeWithoutBeatNanos() {
-      return Math.max(0, confirmedNanos - firstSeenNanos);
+      return Math.max(0, confirmedNanos - countedFromNanos);
     }
   }
 
@@ -122,11 +136,18 @@ public final class PeerWatch {
   private void startReadingPeerBeats(long nowNanos, Outbox out) {
     readTask = out.nextTask();
     requestedAtNanos = nowNanos;
+    storeInDoubtSinceNanos = Math.min(storeInDoubtSinceNanos, nowNanos);
     nextRegularReadNanos = Nanos.after(nowNanos, intervalNanos);
     out.add(new Action.ReadPeers(readTask, watchedPeers));
   }
 
-  public void onPeersRead(long task, List<PeerBeat> beats, long nowNanos) {
+  /**
+   * Records the heartbeats that a read has returned.
+   *
+   * @param areOwnBeatsFailing whether the last attempt to store this node's heartbeat has failed
+   */
+  public void onPeersRead(
+      long task, List<PeerBeat> beats, boolean areOwnBeatsFailing, long nowNanos) {
     if (task != readTask) {
       return;
     }
@@ -136,10 +157,10 @@ public final class PeerWatch {
       if (beat == null) {
         lastSeen.remove(peer.key());
       } else {
-        lastSeen.merge(
-            peer.key(), createLastSeen(beat, nowNanos), (old, fresh) -> mergeLastSeen(old, fresh));
+        lastSeen.merge(peer.key(), createLastSeen(beat, nowNanos), this::mergeLastSeen);
       }
     }
+    storeInDoubtSinceNanos = areOwnBeatsFailing ? requestedAtNanos : Nanos.NEVER;
   }
 
   public void onReadFailed(long task) {
@@ -188,7 +209,7 @@ public final class PeerWatch {
   private long nextPeerTimeoutNanos() {
     long firstNanos = Nanos.NEVER;
     for (LastSeen seen : lastSeen.values()) {
-      long momentNanos = Nanos.after(seen.firstSeenNanos(), timeoutNanos);
+      long momentNanos = Nanos.after(seen.countedFromNanos(), timeoutNanos);
       if (momentNanos > requestedAtNanos) {
         firstNanos = Math.min(firstNanos, momentNanos);
       }
@@ -197,14 +218,20 @@ public final class PeerWatch {
   }
 
   private LastSeen createLastSeen(PeerBeat beat, long nowNanos) {
-    return new LastSeen(beat.boot(), beat.sequence(), nowNanos, requestedAtNanos);
+    return new LastSeen(beat.boot(), beat.sequence(), nowNanos, nowNanos, requestedAtNanos);
   }
 
-  private static LastSeen mergeLastSeen(LastSeen old, LastSeen fresh) {
-    boolean isNewBeat = !old.boot().equals(fresh.boot()) || old.sequence() != fresh.sequence();
-    return isNewBeat
-        ? fresh
-        : new LastSeen(old.boot(), old.sequence(), old.firstSeenNanos(), fresh.confirmedNanos());
+  private LastSeen mergeLastSeen(LastSeen old, LastSeen fresh) {
+    if (!old.boot().equals(fresh.boot()) || old.sequence() != fresh.sequence()) {
+      return fresh;
+    }
+    long outageNanos = requestedAtNanos - storeInDoubtSinceNanos;
+    return new LastSeen(
+        old.boot(),
+        old.sequence(),
+        old.firstSeenNanos(),
+        old.countedFromNanos() + outageNanos,
+        fresh.confirmedNanos());
   }
 
   private static @Nullable PeerBeat findBeatOfPeer(Plan.Peer peer, List<PeerBeat> beats) {

@@ -12,6 +12,7 @@ import dev.handoff.events.spec.Service;
 import dev.handoff.events.spec.ServiceType;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** A service's health: its monitors, failures and process exit. */
@@ -42,6 +43,9 @@ final class Health {
 
   /** The least time that the monitors have needed to pass after a start, or null if unknown. */
   private @Nullable Duration shortestWarmUp;
+
+  /** When the service last came up, or {@link Nanos#NEVER} if that is unknown. */
+  private long startedAtNanos = Nanos.NEVER;
 
   Health(FailureRecord record) {
     failures = new FailureTracker(record);
@@ -110,8 +114,21 @@ final class Health {
     markHealthy();
     monitors.startMonitoring(spec.monitors(), nowNanos);
     if (age != null && age.compareTo(spec.startTimeout()) < 0) {
+      recordStart(nowNanos - age.toNanos());
       monitors.allowWarmUpUntil(Nanos.after(nowNanos, spec.startTimeout().minus(age)));
     }
+  }
+
+  /** Records that the service has come up, whoever started it. */
+  void recordStart(long atNanos) {
+    startedAtNanos = atNanos;
+  }
+
+  /** Returns the time since the service last came up, or empty if that is unknown. */
+  Optional<Duration> findTimeSinceStart(long nowNanos) {
+    return startedAtNanos == Nanos.NEVER
+        ? Optional.empty()
+        : Optional.of(Duration.ofNanos(nowNanos - startedAtNanos));
   }
 
   /** Starts the monitors of a service whose start action has just finished. */

@@ -136,6 +136,9 @@ final class Monitoring {
       health.failures().backoff().onProcessExited();
       health.markProcessGone();
     }
+    if (TaskResult.RESTARTING.equals(result.outcome())) {
+      health.recordStart(nowNanos);
+    }
     if (phase instanceof Phase.Running running) {
       if (health.monitors().allOk()) {
         health.failures().recordExternalRecovery();
@@ -199,6 +202,7 @@ final class Monitoring {
 
   private Phase transitionToRunning(Phase.Monitored phase, long nowNanos) {
     health.markHealthy();
+    health.recordStart(nowNanos);
     health.monitors().switchToNormalIntervals();
     return new Phase.Running(phase.instance(), nowNanos);
   }

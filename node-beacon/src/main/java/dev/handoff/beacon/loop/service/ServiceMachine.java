@@ -12,6 +12,8 @@ import dev.handoff.events.Plan;
 import dev.handoff.events.ResourceReport;
 import dev.handoff.events.spec.Service;
 import dev.handoff.events.spec.ServiceType;
+import java.time.Duration;
+import java.util.Optional;
 
 /**
  * The state machine of one service on this node. Its {@link Group} decides when the service starts
@@ -180,6 +182,16 @@ public final class ServiceMachine {
    */
   boolean isAddressMissing() {
     return phase instanceof Phase.Removed;
+  }
+
+  /**
+   * Returns the time since the service came up, or empty unless it is running and that time is less
+   * than its start timeout.
+   */
+  Optional<Duration> findTimeSinceRecentStart(long nowNanos) {
+    return health
+        .findTimeSinceStart(nowNanos)
+        .filter(time -> isRunning() && time.compareTo(spec().startTimeout()) < 0);
   }
 
   /** Returns the service's report for a heartbeat. */
@@ -394,6 +406,13 @@ public final class ServiceMachine {
         };
     if (isCurrent) {
       instanceReportedDown = task;
+    }
+  }
+
+  /** Records that a supervisor such as systemd has restarted the service. */
+  public void onRestarted(long task, long nowNanos) {
+    if (phase instanceof Phase.Monitored p && p.instance() == task) {
+      health.recordStart(nowNanos);
     }
   }
 

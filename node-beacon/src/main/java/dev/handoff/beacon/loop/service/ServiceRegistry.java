@@ -12,6 +12,7 @@ import dev.handoff.events.Plan;
 import dev.handoff.events.ResourceReport;
 import dev.handoff.events.spec.GroupSpec;
 import dev.handoff.events.spec.Service;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -265,6 +266,17 @@ public final class ServiceRegistry {
       reports.add(machine.report());
     }
     return reports;
+  }
+
+  /**
+   * Returns a new map with the time since each running service came up, for the services for which
+   * that is less than their start timeout.
+   */
+  public Map<String, Duration> recentlyStartedServices(long nowNanos) {
+    Map<String, Duration> started = new HashMap<>();
+    machines.forEach((name, machine) ->
+        machine.findTimeSinceRecentStart(nowNanos).ifPresent(time -> started.put(name, time)));
+    return started;
   }
 
   /**

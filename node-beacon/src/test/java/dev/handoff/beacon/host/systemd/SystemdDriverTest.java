@@ -155,7 +155,8 @@ class SystemdDriverTest {
         """
             .formatted(main.pid());
     systemctl(script);
-    return new SystemdDriver(folder.resolve("systemctl").toString(), units(), aliases(), down);
+    return new SystemdDriver(
+        folder.resolve("systemctl").toString(), units(), aliases(), down, _ -> {});
   }
 
   @Test
@@ -233,7 +234,8 @@ class SystemdDriverTest {
 
   @Test
   void missingSystemctlIsUnknown() throws Exception {
-    SystemdDriver driver = new SystemdDriver("/no/such/systemctl", units(), aliases(), task -> {});
+    SystemdDriver driver =
+        new SystemdDriver("/no/such/systemctl", units(), aliases(), task -> {}, _ -> {});
 
     assertInstanceOf(TaskResult.Unknown.class, driver.check(HTTPD, new Task(1)));
   }
@@ -420,6 +422,6 @@ class SystemdDriverTest {
     Path file = folder.resolve("systemctl");
     Files.writeString(file, "#!/bin/sh\n" + script + "\n");
     Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rwx------"));
-    return new SystemdDriver(file.toString(), units(), aliases(), task -> {});
+    return new SystemdDriver(file.toString(), units(), aliases(), task -> {}, _ -> {});
   }
 }

@@ -32,7 +32,8 @@ class UnitWatchTest {
             asked.incrementAndGet();
             return unit.get();
           },
-          () -> reported.add("down"));
+          () -> reported.add("down"),
+          () -> reported.add("restarted"));
 
   @AfterEach
   void endAll() throws InterruptedException {
@@ -95,6 +96,25 @@ class UnitWatchTest {
     second.destroyForcibly();
 
     assertEquals("down", reported.take());
+  }
+
+  @Test
+  void reportsARestartThatItHasNotSeenDown() throws Exception {
+    Process first = sleeper();
+    unit.set(activeSince(1, first));
+    Thread.startVirtualThread(watch);
+    awaitRequests(1);
+
+    unit.set(activeSince(2, sleeper()));
+    first.destroyForcibly();
+
+    await().until(() -> List.copyOf(reported).equals(List.of("restarted")));
+  }
+
+  private static UnitProperties activeSince(long micros, Process main) {
+    return UnitProperties.parse(
+        "ActiveState=active\nActiveEnterTimestampMonotonic=%d\nMainPID=%d"
+            .formatted(micros, main.pid()));
   }
 
   @Test

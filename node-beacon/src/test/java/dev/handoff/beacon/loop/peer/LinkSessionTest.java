@@ -129,7 +129,7 @@ class LinkSessionTest {
     PeerWatch watch = new PeerWatch();
     watch.configure(List.of(new Plan.Peer("b", "key")), BeatSpec.DEFAULT);
     watch.advance(time, new Outbox());
-    watch.onPeersRead(1, List.of(new PeerBeat("key", "boot", 7)), time);
+    watch.onPeersRead(1, List.of(new PeerBeat("key", "boot", 7)), false, time);
     return watch;
   }
 
