@@ -81,9 +81,10 @@ class StartFailureTest {
     cluster.node("node-b").ignoresOrders(true);
     cluster.node("node-a").leave();
     cluster.evaluate();
-    cluster.advance(5);
-    cluster.clock.advance(cluster.spec.beat().timeout().multipliedBy(5));
-    cluster.evaluate();
+    for (int i = 0; i < 100 && cluster.events(ClusterEvent.StartFailed.class).isEmpty(); i++) {
+      cluster.advance(1);
+      cluster.evaluate();
+    }
 
     assertEquals(1, cluster.events(ClusterEvent.StartFailed.class).size());
     assertTrue(

@@ -8,19 +8,15 @@ import dev.handoff.controller.port.Addresses.Place;
 import dev.handoff.controller.port.Fence.Fenced;
 import dev.handoff.controller.record.Assignment;
 import dev.handoff.controller.record.ClusterRecord;
-import dev.handoff.controller.record.FormerPlans;
 import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.Hold;
 import dev.handoff.events.Order;
-import dev.handoff.events.spec.BeatSpec;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.GroupSpec;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -56,13 +52,6 @@ public record HandoverContext(
     Instant addressesCheckedAt,
     Instant now) {
 
-  /**
-   * The minimum time that a switchover waits for its addresses to move. {@code lateBound} alone can
-   * be too short: for example, a busy API server needs 2 s to answer, although none of its calls
-   * takes effect late.
-   */
-  private static final Duration MIN_MOVE_TIME = Duration.ofSeconds(10);
-
   ClusterSpec cluster() {
     return record.spec();
   }
@@ -97,36 +86,16 @@ public record HandoverContext(
     return order == null ? Map.of() : order.forgiven();
   }
 
-  /**
-   * Returns the time by which the owner must report that the group has started, if it gets its
-   * start order now.
-   */
   Instant startDeadline(Assignment assignment) {
-    BeatSpec timing = record.beatTimingOf(Objects.requireNonNull(assignment.owner()));
-    return now.plus(timing.timeToReport(group.startTime()));
+    return Deadlines.forStart(record, group, assignment, now);
   }
 
-  /**
-   * Returns the time by which the nodes that may be running the group must report that they have
-   * stopped it, if they get their backup orders now. A node that may still use a previous plan can
-   * extend the deadline, because it may read its orders less often and have more to stop.
-   */
   Instant stopDeadline(Assignment assignment) {
-    Duration longest = cluster().beat().timeToReport(group.stopTime());
-    for (String holder : assignment.holders().keySet()) {
-      if (record.node(holder).formerPlans() != null) {
-        FormerPlans plans = record.worstCasePlansOf(holder);
-        longest = Collections.max(List.of(longest, plans.beat().timeToReport(plans.stopTime())));
-      }
-    }
-    return now.plus(longest);
+    return Deadlines.forStop(record, group, assignment, now);
   }
 
-  /**
-   * Returns the time by which a switchover's addresses must have moved, if the first call is now.
-   */
   Instant moveDeadline() {
-    return now.plus(Collections.max(List.of(MIN_MOVE_TIME, lateBound)));
+    return Deadlines.forMove(lateBound, now);
   }
 
   /** Returns the step that waits for a node which cannot take groups now. */

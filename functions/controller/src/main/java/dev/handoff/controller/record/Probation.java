@@ -43,4 +43,9 @@ public record Probation(
   public static Probation of(String from, Instant since) {
     return new Probation(from, since, null, null, null, false);
   }
+
+  /** Returns the probation as it is kept after its end, or null if it has no failure to report. */
+  public @Nullable Probation withEnd() {
+    return failure == null ? null : withOver(true);
+  }
 }

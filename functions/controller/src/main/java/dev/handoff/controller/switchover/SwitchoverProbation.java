@@ -277,7 +277,7 @@ public record SwitchoverProbation(
   }
 
   private ClusterRecord endProbation(Probation probation) {
-    return recordProbation(record, probation.failure() == null ? null : probation.withOver(true));
+    return recordProbation(record, probation.withEnd());
   }
 
   private ClusterRecord recordProbation(ClusterRecord baseRecord, @Nullable Probation probation) {
