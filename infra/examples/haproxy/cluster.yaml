@@ -32,5 +32,5 @@ groups:
         runs: everywhere
         # Fail over on the first failure. The service is restarted, and can take over again after being healthy for a minute.
         migration-threshold: 1
-    # The other nodes test this port as clients. Failures count after the first success.
+    # The other nodes test this port as clients. Once that has worked, a failure moves the group.
     outside-check: {tcp: 80}

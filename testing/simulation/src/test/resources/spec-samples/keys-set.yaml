@@ -21,7 +21,7 @@ groups:
     target-role: stopped
     managed: false
     overlap: true
-    outside-check: {tcp: 443, interval: 10s, timeout: 3s, on-fail: move}
+    outside-check: {tcp: 443, interval: 10s, timeout: 3s, on-fail: alert}
     resources:
       vip: {type: private-ip, address: 10.0.0.50, prefix: 24, source: true}
       eip: {type: elastic-ip, allocation: eipalloc-1, private-ip: 10.0.0.50}

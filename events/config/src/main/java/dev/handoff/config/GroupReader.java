@@ -127,7 +127,7 @@ final class GroupReader {
     Integer port = fields.readOptionalInteger("tcp");
     Duration interval = fields.readDuration("interval", OutsideCheck.DEFAULT_INTERVAL);
     Duration timeout = fields.readDuration("timeout", OutsideCheck.DEFAULT_TIMEOUT);
-    OutsideCheck.OnFail onFail = fields.readEnum("on-fail", OutsideCheck.OnFail.ALERT);
+    OutsideCheck.OnFail onFail = fields.readEnum("on-fail", OutsideCheck.OnFail.MOVE);
     fields.reportUnknownKeys();
     if (fields.isReadable() && fields.has("http") == fields.has("tcp")) {
       problems.add(

@@ -8,6 +8,7 @@ import dev.handoff.controller.evaluation.Trigger;
 import dev.handoff.controller.memory.FaultyAddresses;
 import dev.handoff.controller.record.ActiveWarning;
 import dev.handoff.controller.record.ClusterRecord;
+import dev.handoff.controller.record.Page;
 import dev.handoff.controller.serving.Serving;
 import dev.handoff.events.Alert;
 import dev.handoff.events.ClusterEvent;
@@ -276,7 +277,7 @@ class OutsideCheckTest {
     cluster.after(Duration.ofHours(3));
 
     assertEquals(epoch, cluster.group().epoch());
-    assertTrue(isAlerted(cluster));
+    assertTrue(Page.find(cluster.record(), WarningKind.GROUP_DOWN, "web").isPresent());
   }
 
   @Test

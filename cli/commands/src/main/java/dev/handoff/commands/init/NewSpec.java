@@ -26,7 +26,7 @@ record NewSpec(CloudName cloud, InitOptions options, Prompter prompter, IdLookup
       "--route-table applies only to --route, and to --address route or nat-gateway";
   private static final String OUTSIDE_CHECK_YAML =
 """
-# The other nodes test this port as clients. Failures count after the first success.
+# The other nodes test this port as clients. Once that has worked, a failure moves the group.
 outside-check: {tcp: PORT}
 """;
   private static final String SOURCE_YAML =

@@ -832,7 +832,7 @@ final class InitCommandTest {
 
     OutsideCheck check = Objects.requireNonNull(spec().groups().getFirst().outside());
     assertEquals(443, assertInstanceOf(Monitor.Check.Tcp.class, check.check()).port());
-    assertEquals(OutsideCheck.OnFail.ALERT, check.onFail());
+    assertEquals(OutsideCheck.OnFail.MOVE, check.onFail());
   }
 
   /** So many nodes have no link, and only a private IP would show them where to connect. */

@@ -14,6 +14,7 @@ import dev.handoff.controller.record.RuntimeConstraint.Ending;
 import dev.handoff.controller.record.RuntimeConstraints;
 import dev.handoff.events.Beat;
 import dev.handoff.events.Cause;
+import dev.handoff.events.OutsideReport;
 import dev.handoff.events.spec.Address;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.GroupSpec;
@@ -45,8 +46,8 @@ public final class ChangedDefinitions {
 
   /**
    * Returns the next record with its changed services and new probes marked as pending, and with a
-   * move started for each group that has new addresses. Also clears the address refusals that the
-   * new spec makes obsolete, and the failures of groups that become managed for the first time.
+   * move started for each group that has new addresses. Also clears the constraints that the new
+   * spec makes obsolete, and the failures of groups that become managed for the first time.
    *
    * @param before the record with the previous spec
    * @param next the record with the spec that was just applied
@@ -71,8 +72,13 @@ public final class ChangedDefinitions {
                     || before.spec().probes().stream().noneMatch(old -> old.name().equals(name)))
             .toList();
     ClusterRecord forgiven = clearServiceFailures(next, newlyManagedServices(before, next));
-    return RuntimeConstraints.removeEndedBy(
+    ClusterRecord withNewChecks =
+        RuntimeConstraints.removeEndedBy(
             forgiven,
+            Ending.NEW_OUTSIDE_CHECK,
+            constraint -> hasChangedOutsideCheck(constraint.group(), before, next));
+    return RuntimeConstraints.removeEndedBy(
+            withNewChecks,
             Ending.NEW_ADDRESS,
             constraint -> hasChangedAddressOrInterface(constraint, before, next))
         .withPending(new PendingChanges(changedServices, newProbes))
@@ -95,6 +101,13 @@ public final class ChangedDefinitions {
 
   private static Stream<Service> allServices(ClusterSpec spec) {
     return spec.groups().stream().flatMap(group -> group.services().stream());
+  }
+
+  private static boolean hasChangedOutsideCheck(
+      String group, ClusterRecord before, ClusterRecord next) {
+    Function<ClusterRecord, Object> checkId =
+        record -> record.spec().group(group).map(GroupSpec::outside).map(OutsideReport::idOf);
+    return !checkId.apply(before).equals(checkId.apply(next));
   }
 
   private static boolean hasChangedAddressOrInterface(

@@ -2,6 +2,7 @@ package dev.handoff.controller.orders;
 
 import dev.handoff.controller.alert.Alerts;
 import dev.handoff.controller.handover.Sequencing;
+import dev.handoff.controller.liveness.WarmUp;
 import dev.handoff.controller.port.NodeChannel.NodeReading;
 import dev.handoff.controller.record.Assignment;
 import dev.handoff.controller.record.ClusterRecord;
@@ -45,6 +46,7 @@ public final class NodeOrders {
             || record.isMaintenanceEnding()
             || record.hasActiveProbation()
             || record.hasUnraisedUrgentWarning()
+            || WarmUp.delaysAMove(record)
             || record.outbox().stream()
                 .anyMatch(entry -> !entry.isRefused() && Alerts.needsAlert(entry)));
   }

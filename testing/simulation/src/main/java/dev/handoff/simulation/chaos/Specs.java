@@ -112,7 +112,7 @@ final class Specs {
         : spec;
   }
 
-  /** Gives some groups an outside check. Init writes one that only alerts. */
+  /** Gives some groups an outside check. Init writes one that moves the group. */
   static ClusterSpec withOutsideChecks(
       ClusterSpec spec, SettingsKind settings, SeededRandom random) {
     boolean init = settings == SettingsKind.INIT;
@@ -120,7 +120,7 @@ final class Specs {
         Collections.max(List.of(OutsideCheck.DEFAULT_INTERVAL, spec.beat().interval()));
     return spec.withEachGroup(group -> {
       OutsideCheck.OnFail onFail =
-          !init && random.chance(0.7) ? OutsideCheck.OnFail.MOVE : OutsideCheck.OnFail.ALERT;
+          init || random.chance(0.7) ? OutsideCheck.OnFail.MOVE : OutsideCheck.OnFail.ALERT;
       var check =
           new OutsideCheck(
               Monitor.Check.Tcp.connectOnly("127.0.0.1", 80),

@@ -1,6 +1,7 @@
 package dev.handoff.simulation.chaos;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.handoff.controller.TestRecords;
 import dev.handoff.events.Cause;
@@ -14,6 +15,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The outside check, against firewalls that no monitor can see. */
 class DroppedClientsTest extends ScriptedCluster {
@@ -24,11 +27,13 @@ class DroppedClientsTest extends ScriptedCluster {
       nodes: {a: {instance: i-1, interface: eni-1}, b: {instance: i-2, interface: eni-2}}
       groups:
         web:
-          outside-check: {tcp: 80, on-fail: move}
+          outside-check: {tcp: 80}
           resources:
             ip: {type: private-ip, address: 10.0.0.50, prefix: 24}
             httpd: {type: systemd, unit: httpd}
       """;
+
+  private static final String ALERTING = SPEC.replace("tcp: 80", "tcp: 80, on-fail: alert");
 
   private final List<OutageCause> outages = new ArrayList<>();
 
@@ -74,13 +79,46 @@ class DroppedClientsTest extends ScriptedCluster {
   }
 
   @Test
-  void byDefaultAnOwnerThatDropsClientsIsOnlyReported() {
-    start(SPEC.replace(", on-fail: move", ""));
+  void withOnFailAlertAnOwnerThatDropsClientsIsOnlyReported() {
+    start(ALERTING);
 
     fault("a", FaultKind.DROPS_CLIENTS);
 
     assertEquals(List.of("a"), running("httpd"));
     assertEquals(1, warnings());
+  }
+
+  @Test
+  void thePreviewShowsThatAStoredAlertBecomesTheDefault() {
+    start(ALERTING);
+
+    String preview = preview(SPEC).describe().toString();
+
+    assertTrue(preview.contains("outside-check.on-fail: alert -> move"), preview);
+  }
+
+  @Test
+  void theGroupStaysIfNoOtherNodeCanTakeIt() {
+    start(SPEC);
+    operate(TestRecords.standby("b"));
+
+    fault("a", FaultKind.DROPS_CLIENTS);
+
+    assertEquals(List.of("a"), running("httpd"));
+    assertEquals(0, moves());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"tcp: 8080, a", "tcp: 80, b"})
+  void onlyAChangedCheckLetsTheGroupFailBack(String check, String owner) {
+    String prefersA = "constraints: [{type: location, group: web, node: a, score: 5000}]\n";
+    start(SPEC + prefersA);
+    fault("a", FaultKind.DROPS_CLIENTS).run();
+
+    apply(SPEC.replace("tcp: 80", check) + prefersA + "limits: {max-moves: 4}");
+    pass(Duration.ofMinutes(2));
+
+    assertEquals(List.of(owner), running("httpd"));
   }
 
   @Test
@@ -95,13 +133,13 @@ class DroppedClientsTest extends ScriptedCluster {
   }
 
   @Test
-  void aPortThatIsBlockedLaterCostsOneWarningAndOneMove() {
+  void aPortThatIsBlockedLaterCostsOnePageAndOneMove() {
     start(SPEC);
 
     begin("a", FaultKind.PORT_BLOCKED);
     pass(Duration.ofHours(2));
 
-    assertEquals(1, warnings());
+    assertEquals(1, criticalWarnings().size());
     assertEquals(1, moves());
   }
 

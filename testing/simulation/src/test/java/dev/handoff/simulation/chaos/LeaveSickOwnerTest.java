@@ -28,7 +28,7 @@ class LeaveSickOwnerTest extends ScriptedCluster {
       link: {}
       groups:
         web:
-          outside-check: {tcp: 80}
+          outside-check: {tcp: 80, on-fail: alert}
           resources:
             ip: {type: elastic-ip, allocation: eipalloc-1}
             httpd:
@@ -88,6 +88,22 @@ class LeaveSickOwnerTest extends ScriptedCluster {
   }
 
   @Test
+  void afterAnAutomaticMoveTheSickNodeGetsTheGroupBackNeitherByACleanupNorByACrash() {
+    blockTheOwnerBothWays(
+        SPEC.replace(", on-fail: alert", "").replace("runs: everywhere", "start-timeout: 20s"));
+    assertEquals(State.UNKNOWN, shownState());
+
+    operate(CLEANUP);
+    fault("b", FaultKind.SERVICE_CRASH);
+
+    assertEquals(
+        List.of("a", "b"),
+        events(ClusterEvent.OwnerChanged.class).stream()
+            .map(ClusterEvent.OwnerChanged::to)
+            .toList());
+  }
+
+  @Test
   void laterCrashesDoNotSendTheGroupBack() {
     leaveTheBlockedOwner(SPEC);
 
@@ -142,7 +158,7 @@ class LeaveSickOwnerTest extends ScriptedCluster {
         SPEC
             + """
               mail:
-                outside-check: {tcp: 25}
+                outside-check: {tcp: 25, on-fail: alert}
                 resources:
                   mx: {type: elastic-ip, allocation: eipalloc-2, private-ip: {a: 10.0.1.11, b: 10.0.2.11}}
                   smtp: {type: systemd, unit: smtp, runs: everywhere}

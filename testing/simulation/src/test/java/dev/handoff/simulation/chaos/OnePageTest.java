@@ -28,7 +28,7 @@ class OnePageTest extends ScriptedCluster {
       link: {}
       groups:
         web:
-          outside-check: {tcp: 80}
+          outside-check: {tcp: 80, on-fail: alert}
           resources:
             ip: {type: elastic-ip, allocation: eipalloc-1}
             httpd:

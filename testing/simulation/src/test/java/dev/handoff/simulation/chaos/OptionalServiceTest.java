@@ -36,7 +36,7 @@ final class OptionalServiceTest extends ScriptedCluster {
         b: {instance: i-2, interface: eni-2}
       groups:
         web:
-          outside-check: {tcp: 80}
+          outside-check: {tcp: 80, on-fail: alert}
           resources:
             ip: {type: elastic-ip, allocation: eipalloc-1}
             httpd: {type: systemd, unit: httpd, start-timeout: 20s}
@@ -139,7 +139,7 @@ final class OptionalServiceTest extends ScriptedCluster {
     start(
         ON_OWNER
             .replace("20s}", "20s, critical: false}")
-            .replace("    outside-check: {tcp: 80}\n", ""));
+            .replace("    outside-check: {tcp: 80, on-fail: alert}\n", ""));
 
     breakService("a", 0);
 
@@ -160,7 +160,7 @@ final class OptionalServiceTest extends ScriptedCluster {
     apply(
         boot(
             EVERYWHERE
-                .replace("    outside-check: {tcp: 80}\n", "")
+                .replace("    outside-check: {tcp: 80, on-fail: alert}\n", "")
                 .replaceFirst(" *httpd: .*\n", "")));
     pass(Duration.ofMinutes(1));
 

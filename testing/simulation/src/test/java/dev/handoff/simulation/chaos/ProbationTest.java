@@ -466,7 +466,7 @@ final class ProbationTest extends ScriptedCluster {
 
   @Test
   void aFailedOutsideCheckIsNoConsentToStopTheLastServer() {
-    start(PAIR + "    outside-check: {tcp: 80}\n");
+    start(PAIR + "    outside-check: {tcp: 80, on-fail: alert}\n");
     fault("b", FaultKind.PORT_BLOCKED);
     operate(TestRecords.standby("b"));
 

@@ -100,6 +100,12 @@ final class RetriesTest extends ScriptedCluster {
     assertEquals("a", owner());
   }
 
+  /** Waits for the monitor, the owner's 50 s to recover, and the next scheduled run. */
+  private void failOwnerUntilAnAttemptIsDue() {
+    begin("a", FaultKind.SERVICE_AILS);
+    pass(Duration.ofSeconds(140));
+  }
+
   /** Breaks b for good, and a until the result is run. The group ends up on b. */
   private Runnable strandOnBrokenBackup() {
     begin("b", FaultKind.SERVICE_AILS);
@@ -114,7 +120,7 @@ final class RetriesTest extends ScriptedCluster {
     start(SPEC);
     failSwitchover();
 
-    fault("a", FaultKind.SERVICE_AILS);
+    failOwnerUntilAnAttemptIsDue();
 
     assertEquals(
         List.of(new RetryBegun("web", "b", 1, "httpd has failed on a")), events(RetryBegun.class));
@@ -142,7 +148,7 @@ final class RetriesTest extends ScriptedCluster {
     start(SPEC.replace("unit: httpd", "unit: httpd, migration-threshold: 1"));
     failSwitchover();
 
-    fault("a", FaultKind.SERVICE_AILS);
+    failOwnerUntilAnAttemptIsDue();
 
     Duration reported = events(ClusterEvent.OwnerChanged.class).getLast().detect();
     assertTrue(reported.toSeconds() >= 50, reported::toString);
@@ -477,7 +483,7 @@ final class RetriesTest extends ScriptedCluster {
 
   @Test
   void anAttemptOnABackupThatIsStillClosedIsUndone() {
-    start(CHECKED.replace("check: {tcp: 80", "check: {on-fail: move, tcp: 80"));
+    start(CHECKED);
     begin("b", FaultKind.DROPS_CLIENTS);
     operate(OperatorCommand.Move.ordinary("web", "b", null));
     pass(Duration.ofMinutes(3));

@@ -129,9 +129,24 @@ class StoredFormatsTest extends ScriptedCluster {
     for (SpecSample sample : SpecSample.find(release.resolve("specs"), "*.yaml")) {
       assertSameJson(
           sample,
-          String.join("\n", sample.recordedJson()),
+          applyUpgradeSteps(release, sample, String.join("\n", sample.recordedJson())),
           String.join("\n", sample.presentJson()));
     }
+  }
+
+  /**
+   * Returns a release's JSON with the deliberate changes since, each of which has an upgrade step
+   * in the changelog. Since 0.2.0, an outside check without {@code on-fail} is stored with {@code
+   * move}, a value that every version knows.
+   */
+  private static String applyUpgradeSteps(Path release, SpecSample sample, String json)
+      throws IOException {
+    boolean storedAlertByDefault =
+        Set.of("before-0.1.0", "0.1.0").contains(release.getFileName().toString())
+            && !Files.readString(sample.yaml()).contains("on-fail: alert");
+    return storedAlertByDefault
+        ? json.replace("\"onFail\":\"alert\"", "\"onFail\":\"move\"")
+        : json;
   }
 
   /** The controller rewrites the stored spec with every commit, and copies it into the plans. */

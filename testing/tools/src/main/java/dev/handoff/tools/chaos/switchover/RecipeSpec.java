@@ -22,6 +22,8 @@ enum RecipeSpec {
 
   static final String GROUP = "web";
 
+  private static final String DEFAULT_CHECK = "{tcp: 80}";
+
   /** Which node the location constraints choose. */
   enum Preference {
     /** The target is the best backup, but its score is below the owner's stickiness. */
@@ -50,7 +52,7 @@ enum RecipeSpec {
     String settings =
         settings().replace("fence: stop", "fence: terminate")
             + "pools: {pool: {auto-scaling-group: web}}";
-    ClusterSpec spec = read(Provider.AWS, Preference.NONE, settings);
+    ClusterSpec spec = read(Provider.AWS, Preference.NONE, settings, DEFAULT_CHECK);
     NodeSpec member = spec.pools().getFirst().createMember(FORMER, "eni-member", "zone");
     return spec.withNodesAndGroups(
         spec.nodes().stream().map(node -> node.name().equals(FORMER) ? member : node).toList(),
@@ -62,10 +64,18 @@ enum RecipeSpec {
   }
 
   ClusterSpec read(Provider provider, Preference preference) {
-    return read(provider, preference, settings());
+    return read(provider, preference, settings(), DEFAULT_CHECK);
   }
 
-  private ClusterSpec read(Provider provider, Preference preference, String settings) {
+  /**
+   * Returns the spec in which only an operator takes the group from an owner that fails the check.
+   */
+  ClusterSpec readWithOnFailAlert(Provider provider) {
+    return read(provider, Preference.NONE, settings(), "{tcp: 80, on-fail: alert}");
+  }
+
+  private ClusterSpec read(
+      Provider provider, Preference preference, String settings, String check) {
     SpecText text = new SpecText(StoryCluster.NAME, provider);
     String group =
         this == HAPROXY
@@ -80,7 +90,7 @@ enum RecipeSpec {
     return text.read(
         settings,
         this == THREE_NODES ? 3 : 2,
-        "%s: {outside-check: {tcp: 80}, %s}".formatted(GROUP, group),
+        "%s: {outside-check: %s, %s}".formatted(GROUP, check, group),
         preference.constraints);
   }
 }

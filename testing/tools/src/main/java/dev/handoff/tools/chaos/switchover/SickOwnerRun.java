@@ -12,7 +12,6 @@ import dev.handoff.simulation.chaos.StoryCluster;
 import dev.handoff.simulation.fault.FaultKind;
 import dev.handoff.simulation.fault.Provider;
 import dev.handoff.simulation.invariant.Fact;
-import dev.handoff.tools.chaos.switchover.RecipeSpec.Preference;
 import dev.handoff.tools.chaos.switchover.SickOwner.Firewall;
 import java.time.Duration;
 import java.util.HashSet;
@@ -46,7 +45,7 @@ final class SickOwnerRun {
 
   SickOwnerRun(SickOwner row, Provider provider, boolean recording) {
     this.row = row;
-    ClusterSpec spec = row.spec().read(provider, Preference.NONE);
+    ClusterSpec spec = row.spec().readWithOnFailAlert(provider);
     cluster = new StoryCluster(row.name(), spec, provider, recording, List.of());
     observer = new Observer(cluster);
     shell = new Shell(cluster);
