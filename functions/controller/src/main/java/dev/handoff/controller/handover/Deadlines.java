@@ -1,6 +1,5 @@
 package dev.handoff.controller.handover;
 
-import dev.handoff.controller.decision.Snapshot;
 import dev.handoff.controller.liveness.ClusterLiveness;
 import dev.handoff.controller.liveness.Liveness;
 import dev.handoff.controller.record.Assignment;
@@ -22,8 +21,10 @@ import java.util.Objects;
  * The deadlines of a handover's stop, address move and start: <em>a clock runs only while the node
  * can act</em>. A missed deadline bans or fences a node, or undoes a switchover. The deadlines
  * therefore start again after maintenance, and after an outage of the state store.
+ *
+ * @param lateBound the longest time after which an unanswered call may still take effect
  */
-public final class Deadlines {
+public record Deadlines(ClusterRecord record, Duration lateBound, Instant now) {
 
   /**
    * The minimum time that a switchover waits for its addresses to move. {@code lateBound} alone can
@@ -32,14 +33,11 @@ public final class Deadlines {
    */
   private static final Duration MIN_MOVE_TIME = Duration.ofSeconds(10);
 
-  private Deadlines() {}
-
   /**
    * Returns the time by which the owner must report that the group has started, if it gets its
    * start order now.
    */
-  static Instant forStart(
-      ClusterRecord record, GroupSpec group, Assignment assignment, Instant now) {
+  Instant forStart(GroupSpec group, Assignment assignment) {
     BeatSpec timing = record.beatTimingOf(Objects.requireNonNull(assignment.owner()));
     return now.plus(timing.timeToReport(group.startTime()));
   }
@@ -49,8 +47,7 @@ public final class Deadlines {
    * stopped it, if they get their backup orders now. A node that may still use a previous plan can
    * extend the deadline, because it may read its orders less often and have more to stop.
    */
-  static Instant forStop(
-      ClusterRecord record, GroupSpec group, Assignment assignment, Instant now) {
+  Instant forStop(GroupSpec group, Assignment assignment) {
     Duration longest = record.spec().beat().timeToReport(group.stopTime());
     for (String holder : assignment.holders().keySet()) {
       if (record.node(holder).formerPlans() != null) {
@@ -63,26 +60,22 @@ public final class Deadlines {
 
   /**
    * Returns the time by which a switchover's addresses must have moved, if the first call is now.
-   *
-   * @param lateBound the longest time after which an unanswered call may still take effect
    */
-  static Instant forMove(Duration lateBound, Instant now) {
+  Instant forMove() {
     return now.plus(Collections.max(List.of(MIN_MOVE_TIME, lateBound)));
   }
 
   /** Returns the record in which each unfinished phase of a handover has its whole time again. */
-  public static ClusterRecord restartAll(Snapshot snapshot, ClusterRecord record) {
-    Instant now = snapshot.now();
+  public ClusterRecord restartAll() {
     return record.withEachGroup(group -> {
       Assignment assignment = record.group(group.name());
       return assignment.withPhase(
           switch (assignment.phase()) {
             case Phase.Releasing(Phase.Handover handover, _) ->
-                new Phase.Releasing(handover, forStop(record, group, assignment, now));
-            case Phase.Moving moving ->
-                moving.withDeadlineReset(forMove(snapshot.lateBound(), now));
+                new Phase.Releasing(handover, forStop(group, assignment));
+            case Phase.Moving moving -> moving.withDeadlineReset(forMove());
             case Phase.Starting(Phase.Handover handover, Instant moved, _) ->
-                new Phase.Starting(handover, moved, forStart(record, group, assignment, now));
+                new Phase.Starting(handover, moved, forStart(group, assignment));
             case Phase.Stopped _, Phase.Waiting _, Phase.Settled _, Phase.PartiallyActive _ ->
                 assignment.phase();
           });
@@ -92,18 +85,14 @@ public final class Deadlines {
   /**
    * Returns the record with its deadlines restarted if the state store may just have been down.
    * That is the case if no node has a recent heartbeat, or if a node has got through after a gap.
-   *
-   * @param record the record before these heartbeats are applied to it
+   * Call this before the heartbeats are applied to the record.
    */
-  public static ClusterRecord restartAfterStoreOutage(
-      Snapshot snapshot, ClusterRecord record, ClusterLiveness liveness) {
+  public ClusterRecord restartAfterStoreOutage(ClusterLiveness liveness) {
     boolean mayHaveBeenDown =
-        liveness
-                .heartbeats()
-                .allMatch(beat -> Liveness.hasOldTimestamp(record, beat, snapshot.now()))
-            || liveness.heartbeats().anyMatch(beat -> isFirstAfterGap(record, beat));
+        liveness.heartbeats().allMatch(beat -> Liveness.hasOldTimestamp(record, beat, now))
+            || liveness.heartbeats().anyMatch(this::isFirstAfterGap);
     return mayHaveBeenDown
-        ? restartAll(snapshot, endProbationsOfSelfFencedOwners(record, liveness))
+        ? new Deadlines(endProbationsOfSelfFencedOwners(liveness), lateBound, now).restartAll()
         : record;
   }
 
@@ -111,8 +100,7 @@ public final class Deadlines {
    * Returns the record without the probations of new owners that were serving until the outage made
    * them fence themselves. Their services need a new start, for which a probation is too short.
    */
-  private static ClusterRecord endProbationsOfSelfFencedOwners(
-      ClusterRecord record, ClusterLiveness liveness) {
+  private ClusterRecord endProbationsOfSelfFencedOwners(ClusterLiveness liveness) {
     return record.withEachGroup(group -> {
       Assignment assignment = record.group(group.name());
       Probation probation = assignment.probation();
@@ -132,7 +120,7 @@ public final class Deadlines {
    * Returns whether the node's heartbeats have failed since the one in the record. A node that only
    * loses the store's replies thus restarts the deadlines once, and not for as long as that lasts.
    */
-  private static boolean isFirstAfterGap(ClusterRecord record, Beat beat) {
+  private boolean isFirstAfterGap(Beat beat) {
     LastBeat recorded = record.node(beat.node()).lastBeat();
     Long firstFailed = beat.beacon().firstFailedBeat();
     return recorded != null

@@ -87,15 +87,19 @@ public record HandoverContext(
   }
 
   Instant startDeadline(Assignment assignment) {
-    return Deadlines.forStart(record, group, assignment, now);
+    return deadlines().forStart(group, assignment);
   }
 
   Instant stopDeadline(Assignment assignment) {
-    return Deadlines.forStop(record, group, assignment, now);
+    return deadlines().forStop(group, assignment);
   }
 
   Instant moveDeadline() {
-    return Deadlines.forMove(lateBound, now);
+    return deadlines().forMove();
+  }
+
+  private Deadlines deadlines() {
+    return new Deadlines(record, lateBound, now);
   }
 
   /** Returns the step that waits for a node which cannot take groups now. */
