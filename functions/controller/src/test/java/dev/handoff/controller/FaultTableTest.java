@@ -107,7 +107,7 @@ class FaultTableTest {
 
       ### Away from a sick owner
 
-      In the rows `switchover/sick-owner/SPEC/TRIGGER/FAULT/FIREWALL`, node-a fails its outside check and has paged. The trigger is `move` or `move-away`, and node-b has one of the faults above. The move expires after five minutes, and the row ends after fifteen.
+      In the rows `switchover/sick-owner/SPEC/TRIGGER/FAULT/FIREWALL`, node-a fails an outside check that has `on-fail: alert`, and has paged. The trigger is `move` or `move-away`, and node-b has one of the faults above. The move expires after five minutes, and the row ends after fifteen.
 
       A firewall that is `inbound` drops the clients of node-a. One that is `between-nodes` drops only the checks of all nodes, so node-a merely seems sick. `both-ways` does both.
 

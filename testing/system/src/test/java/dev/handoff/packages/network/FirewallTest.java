@@ -38,8 +38,8 @@ class FirewallTest extends WebPairCase {
   }
 
   @Test
-  void aRuleThatDropsClientsIsMailedAndMovesNothing() throws Exception {
-    applyAndAwaitAPass("{http: \"http://shop.example/\"}");
+  void aRuleThatDropsClientsIsOnlyMailedIfTheSpecAsks() throws Exception {
+    applyAndAwaitAPass("{http: \"http://shop.example/\", on-fail: alert}");
     int before = bed.api().mails().size();
 
     dropClientsAndAwaitTheMail(before, "front cannot be reached from outside");
@@ -52,8 +52,12 @@ class FirewallTest extends WebPairCase {
   }
 
   @Test
-  void aRuleThatDropsClientsMovesTheGroupIfTheSpecAsks() throws Exception {
-    applyAndAwaitAPass("{tcp: 80, on-fail: move}");
+  void aRuleThatDropsClientsMovesTheGroup() throws Exception {
+    applyAndAwaitAPass("{tcp: 80}");
+    Awaitility.await("the end of the server's time to warm up")
+        .atMost(Duration.ofMinutes(2))
+        .until(
+            () -> cluster.beat(holder).filter(beat -> beat.beacon().upFor().isEmpty()).isPresent());
 
     dropClientsAndAwaitTheMail(bed.api().mails().size(), "the outside-check failed on");
 
@@ -67,7 +71,7 @@ class FirewallTest extends WebPairCase {
     drop("ip saddr { 10.0.1.10, 10.0.1.20 }");
     int before = bed.api().mails().size();
 
-    apply("{http: \"http://blocked.example/\", on-fail: move}");
+    apply("{http: \"http://blocked.example/\"}");
 
     // With a check that had passed, the second report of the failure would bring the alert.
     GroupSpec group = cluster.record().spec().groups().getFirst();
