@@ -40,19 +40,11 @@ public abstract class DeletedResourcesContract {
    *
    * @param action deletes the resource, and returns the text by which an alert must name it
    * @param lostAddresses the names of the addresses that cannot move without the resource
-   * @param isReported false only for a deletion that CHANGELOG.md lists as going unnoticed
    */
-  public record Deletion(
-      String resource, Supplier<String> action, Set<String> lostAddresses, boolean isReported) {
+  public record Deletion(String resource, Supplier<String> action, Set<String> lostAddresses) {
 
-    /** Returns a deletion that an alert must report. */
     public static Deletion of(String resource, Supplier<String> action, String... lostAddresses) {
-      return new Deletion(resource, action, Set.of(lostAddresses), true);
-    }
-
-    /** Returns a deletion that stops no address, and that is known to cause no alert. */
-    public static Deletion unnoticed(String resource, Supplier<String> action) {
-      return new Deletion(resource, action, Set.of(), false);
+      return new Deletion(resource, action, Set.of(lostAddresses));
     }
 
     @Override
@@ -73,10 +65,8 @@ public abstract class DeletedResourcesContract {
   /** Returns one deletion for each kind of resource that the spec names. */
   protected abstract List<Deletion> deletions();
 
-  /** Returns the record with the findings of the cloud's scheduled dry runs, if it has any. */
-  protected ClusterRecord withScheduledFindings(ClusterRecord record) {
-    return record;
-  }
+  /** Returns the record with the findings of the cloud's scheduled checks. */
+  protected abstract ClusterRecord withScheduledFindings(ClusterRecord record);
 
   @ParameterizedTest
   @MethodSource("deletions")
@@ -122,7 +112,7 @@ public abstract class DeletedResourcesContract {
     runSchedule(cluster, 3);
 
     String mails = mails(cluster).substring(earlier);
-    assertEquals(deletion.isReported(), mails.contains(name), () -> name + " in:\n" + mails);
+    assertTrue(mails.contains(name), () -> name + " in:\n" + mails);
   }
 
   private static GroupSpec group(String name, List<Address> addresses) {

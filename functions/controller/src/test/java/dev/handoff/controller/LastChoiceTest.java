@@ -14,6 +14,7 @@ import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.Notice;
 import dev.handoff.events.OperatorCommand;
 import dev.handoff.events.WarningKind;
+import dev.handoff.events.spec.OutsideCheck;
 import dev.handoff.events.spec.Probe;
 import dev.handoff.events.spec.Rule;
 import dev.handoff.events.spec.Score;
@@ -107,6 +108,17 @@ class LastChoiceTest {
     cluster.node("node-a").measures("fit", "0");
     cluster.schedule();
     cluster.advance(6);
+
+    assertServesOn("node-b");
+  }
+
+  @Test
+  void anOwnerThatFailsTheOutsideCheckIsLeftForTheNode() {
+    cluster = OutsideCheckTest.cluster(OutsideCheck.OnFail.MOVE);
+    OutsideCheckTest.finds(cluster, true);
+    findFaultOn("node-b");
+
+    OutsideCheckTest.finds(cluster, false);
 
     assertServesOn("node-b");
   }

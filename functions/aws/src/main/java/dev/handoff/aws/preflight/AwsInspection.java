@@ -26,20 +26,16 @@ public record AwsInspection(Ec2Calls ec2, Supplier<LambdaClient> lambda, String 
   @Override
   public List<NetworkFinding> inspect(ClusterSpec spec) {
     List<Supplier<List<NetworkFinding>>> checks =
-        List.of(() -> checkNetwork(spec), () -> checkFallbacks(spec), this::checkEventSource);
+        List.of(
+            () -> checkNetwork(spec),
+            () -> FallbackGateways.findProblems(spec, ec2),
+            this::checkEventSource);
     return Parallel.map(checks, Supplier::get).stream().flatMap(List::stream).toList();
   }
 
   private List<NetworkFinding> checkNetwork(ClusterSpec spec) {
     return new Preflight(Ec2Network.readWithoutStoreRoutes(ec2, spec), installation, List.of())
         .findings(spec);
-  }
-
-  private List<NetworkFinding> checkFallbacks(ClusterSpec spec) {
-    return spec.groups().stream()
-        .flatMap(group -> group.fallbackRoutes().stream())
-        .flatMap(route -> FallbackGateways.findProblem(spec, route, ec2).stream())
-        .toList();
   }
 
   private List<NetworkFinding> checkEventSource() {

@@ -25,6 +25,14 @@ import software.amazon.awssdk.services.ec2.model.RouteTable;
 public final class FallbackGateways {
   private FallbackGateways() {}
 
+  /** Returns the first problem of each fallback of a spec. */
+  public static List<NetworkFinding> findProblems(ClusterSpec spec, Ec2Calls ec2) {
+    return spec.groups().stream()
+        .flatMap(group -> group.fallbackRoutes().stream())
+        .flatMap(route -> findProblem(spec, route, ec2).stream())
+        .toList();
+  }
+
   /** Returns the first problem of a route's fallback, or empty if the gateway is usable. */
   public static Optional<NetworkFinding> findProblem(
       ClusterSpec spec, Address.Route route, Ec2Calls ec2) {

@@ -3,9 +3,12 @@ package dev.handoff.oci.network;
 import dev.handoff.controller.DeletedResourcesContract;
 import dev.handoff.controller.port.Addresses;
 import dev.handoff.controller.port.Samples;
+import dev.handoff.controller.record.ClusterRecord;
+import dev.handoff.dispatch.preflight.InspectionReport;
 import dev.handoff.events.spec.Address;
 import dev.handoff.events.spec.NodeSpec;
 import dev.handoff.oci.attempt.OciTimeouts;
+import dev.handoff.oci.attempt.PausesOnly;
 import dev.handoff.testing.Slow;
 import java.util.List;
 import java.util.Map;
@@ -13,7 +16,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeEach;
 
-/** A route's fallback has no row, because the emulator has no gateways to delete. */
+/** {@link OciCloudChecksTest} deletes a route's fallback. */
 @Slow
 class OciDeletedResourcesTest extends DeletedResourcesContract {
 
@@ -35,6 +38,12 @@ class OciDeletedResourcesTest extends DeletedResourcesContract {
   @Override
   protected Addresses cloud() {
     return cloud;
+  }
+
+  @Override
+  protected ClusterRecord withScheduledFindings(ClusterRecord record) {
+    var inspection = new OciInspection(fixture::network, new PausesOnly());
+    return new InspectionReport(inspection.inspect(record.spec())).applyTo(record);
   }
 
   @Override
@@ -66,7 +75,7 @@ class OciDeletedResourcesTest extends DeletedResourcesContract {
         Deletion.of("one of two route tables", () -> deleteTable(1), "route"),
         Deletion.of("the table of two routes", () -> deleteTable(0), "route", "second"),
         Deletion.of("the owner's VNIC", () -> terminate(fixture.n1)),
-        Deletion.unnoticed("a backup's VNIC", () -> terminate(fixture.n2)));
+        Deletion.of("a backup's VNIC", () -> terminate(fixture.n2)));
   }
 
   private String delete(String id, String name) {

@@ -1,11 +1,13 @@
 package dev.handoff.aws.ec2;
 
 import dev.handoff.aws.local.AwsServer;
+import dev.handoff.aws.preflight.FallbackGateways;
 import dev.handoff.controller.DeletedResourcesContract;
 import dev.handoff.controller.port.Addresses;
 import dev.handoff.controller.port.Samples;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.dispatch.SystemTime;
+import dev.handoff.dispatch.preflight.InspectionReport;
 import dev.handoff.events.spec.Address;
 import dev.handoff.events.spec.NodeSpec;
 import dev.handoff.testing.Requires;
@@ -58,7 +60,12 @@ final class Ec2DeletedResourcesTest extends DeletedResourcesContract {
 
   @Override
   protected ClusterRecord withScheduledFindings(ClusterRecord record) {
-    return new DryRuns(calls, INSTALLATION).checkFailover(record).orElseThrow().applyTo(record);
+    // The other reads would fail from the start, because these nodes have no instances.
+    var fallbacks = new InspectionReport(FallbackGateways.findProblems(record.spec(), calls));
+    return new DryRuns(calls, INSTALLATION)
+        .checkFailover(record)
+        .orElseThrow()
+        .applyTo(fallbacks.applyTo(record));
   }
 
   @Override
@@ -86,7 +93,7 @@ final class Ec2DeletedResourcesTest extends DeletedResourcesContract {
         Deletion.of("a private IP", this::unassignPrivateIp),
         Deletion.of("one of two route tables", () -> deleteTable(1)),
         Deletion.of("the only table of one route", () -> deleteTable(0), "second"),
-        Deletion.unnoticed("a route's fallback", this::deleteGateway),
+        Deletion.of("a route's fallback", this::deleteGateway),
         Deletion.of("the owner's interface", () -> deleteInterface(0)),
         Deletion.of("a backup's interface", () -> deleteInterface(1)));
   }
