@@ -6,6 +6,7 @@ import com.oracle.bmc.core.model.Vnic;
 import dev.handoff.controller.port.Addresses.Located;
 import dev.handoff.controller.port.Addresses.Place;
 import dev.handoff.controller.record.SourceCheck;
+import dev.handoff.dispatch.Parallel;
 import dev.handoff.dispatch.address.AddressKind;
 import dev.handoff.dispatch.address.ChangeResult;
 import dev.handoff.dispatch.address.NextHop;
@@ -57,12 +58,15 @@ final class OciRoutes extends OciAddressKind<Route> implements RouteKind {
 
   private Place readRouteLocation(ClusterSpec spec, Route route, RetryScope scope) {
     SequencedMap<String, NextHop> hops = new LinkedHashMap<>();
+    int missing = 0;
     for (String table : route.tables()) {
+      OciResult<List<RouteRule>> read = tables.readRules(table, scope);
+      if (isMissing(read) && ++missing < route.tables().size()) {
+        continue;
+      }
       OciResult<NextHop> nextHop =
-          tables
-              .readRules(table, scope)
-              .then(rules ->
-                  resolveNextHop(spec, RouteRules.findRule(rules, route.destination()), scope));
+          read.then(rules ->
+              resolveNextHop(spec, RouteRules.findRule(rules, route.destination()), scope));
       switch (nextHop) {
         case OciResult.Done<NextHop>(NextHop hop) -> hops.put(table, hop);
         case OciResult.Failed<NextHop> failed -> {
@@ -71,6 +75,35 @@ final class OciRoutes extends OciAddressKind<Route> implements RouteKind {
       }
     }
     return NextHop.placeOfRoute(route, hops);
+  }
+
+  /**
+   * Returns whether a read shows that a table is deleted, or hidden from the function. Such a table
+   * is skipped while the route has another one, and the scheduled inspection reports it.
+   */
+  private static boolean isMissing(OciResult<List<RouteRule>> read) {
+    return read instanceof OciResult.Refused<List<RouteRule>> refused
+        && refused.isNotFoundOrForbidden();
+  }
+
+  /**
+   * Returns the combined result of a change in each of a route's tables, without the refusals for
+   * missing tables. A table is read again only after a refusal, because a forbidden update gets the
+   * same answer as a missing table.
+   */
+  private ChangeResult changeEachTable(Route route, Function<String, ChangeResult> change) {
+    List<String> all = route.tables();
+    List<ChangeResult> results = Parallel.map(all, change);
+    List<String> existing =
+        all.stream()
+            .filter(table ->
+                all.size() == 1
+                    || !(results.get(all.indexOf(table)) instanceof ChangeResult.Refused)
+                    || !isMissing(tables.readRules(table, retries.newSingleAttemptScope())))
+            .toList();
+    List<String> required = existing.isEmpty() ? all : existing;
+    return ChangeResult.combine(
+        required, required.stream().map(table -> results.get(all.indexOf(table))).toList());
   }
 
   private OciResult<NextHop> resolveNextHop(
@@ -111,8 +144,8 @@ final class OciRoutes extends OciAddressKind<Route> implements RouteKind {
     if (!(target instanceof OciResult.Done<String>(String privateIp))) {
       return scope.toChangeResult(target);
     }
-    return ChangeResult.applyToEachTable(
-        route.tables(),
+    return changeEachTable(
+        route,
         table -> {
           RetryScope tableScope = scope.newChildScope();
           return tableScope.toChangeResult(
@@ -123,8 +156,8 @@ final class OciRoutes extends OciAddressKind<Route> implements RouteKind {
   @Override
   public ChangeResult moveToGateway(
       ClusterSpec spec, Route route, String gateway, BooleanSupplier isEvaluationCurrent) {
-    return ChangeResult.applyToEachTable(
-        route.tables(),
+    return changeEachTable(
+        route,
         table -> {
           RetryScope scope = retries.newChangeScope(isEvaluationCurrent);
           return scope.toChangeResult(
@@ -264,8 +297,8 @@ final class OciRoutes extends OciAddressKind<Route> implements RouteKind {
 
   @Override
   public ChangeResult release(ClusterSpec spec, Route route, BooleanSupplier isEvaluationCurrent) {
-    return ChangeResult.applyToEachTable(
-        route.tables(),
+    return changeEachTable(
+        route,
         table -> {
           RetryScope scope = retries.newChangeScope(isEvaluationCurrent);
           return scope.toChangeResult(removeRuleIfPointsToNode(spec, table, route, scope));

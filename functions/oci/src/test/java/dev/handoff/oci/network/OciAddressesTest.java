@@ -44,10 +44,7 @@ class OciAddressesTest extends AddressesContract {
   protected List<Address> missing() {
     return List.of(
         new Address.PublicIp("no-ip", "ocid1.publicip.oc1.local.none", null, null, false),
-        Samples.route(
-            "half-a-route",
-            "10.99.0.0/16",
-            List.of(world.tables.getFirst(), "ocid1.routetable.oc1.local.none")));
+        Samples.route("no-route", "10.99.0.0/16", List.of("ocid1.routetable.oc1.local.none")));
   }
 
   @Override

@@ -71,9 +71,8 @@ class OciDeletedResourcesTest extends DeletedResourcesContract {
             () -> delete(fixture.carried, fixture.carried),
             "carried"),
         Deletion.of("the private IP of a public IP", () -> delete(fixture.carrier, "203.0.113.1")),
-        // Oracle answers alike for a deleted table and a forbidden one, so neither is skipped.
-        Deletion.of("one of two route tables", () -> deleteTable(1), "route"),
-        Deletion.of("the table of two routes", () -> deleteTable(0), "route", "second"),
+        Deletion.of("one of two route tables", () -> deleteTable(1)),
+        Deletion.of("the table of two routes", () -> deleteTable(0), "second"),
         Deletion.of("the owner's VNIC", () -> terminate(fixture.n1)),
         Deletion.of("a backup's VNIC", () -> terminate(fixture.n2)));
   }

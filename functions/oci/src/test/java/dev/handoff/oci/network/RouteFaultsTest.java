@@ -115,15 +115,21 @@ class RouteFaultsTest extends OciFaults {
   }
 
   @Test
-  void eachTableIsAttemptedAndNamed() {
-    String gone = "ocid1.routetable.oc1.local.none";
-    Address.Route half = route("10.7.0.0/16", first(), gone, fixture.tables.get(1));
+  void aMissingTableIsSkipped() {
+    Address.Route half = route("10.7.0.0/16", first(), "ocid1.routetable.oc1.local.none");
 
-    Moved.Refused refused = assertInstanceOf(Moved.Refused.class, move(half, "n1"));
+    assertEquals(new Moved.Accepted(half), move(half, "n1"));
+  }
 
-    assertTrue(refused.detail().contains(first() + ": done"), refused.detail());
-    assertTrue(refused.detail().contains(fixture.tables.get(1) + ": done"), refused.detail());
-    assertTrue(refused.detail().contains(gone + ": GetRouteTable: NotAuthorizedOrNotFound"));
+  @Test
+  void eachTableThatCanBeReadButNotChangedIsAttemptedAndNamed() {
+    Address.Route both = route("10.7.0.0/16", first(), fixture.tables.get(1));
+    always("PUT", "routeTables", Fault.FORBID);
+
+    Moved.Refused refused = assertInstanceOf(Moved.Refused.class, move(both, "n1"));
+
+    assertTrue(refused.detail().contains(first() + ": UpdateRouteTable: "), refused.detail());
+    assertTrue(refused.detail().contains(fixture.tables.get(1) + ": UpdateRouteTable: "));
   }
 
   @Test
