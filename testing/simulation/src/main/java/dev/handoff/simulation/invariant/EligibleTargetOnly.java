@@ -177,8 +177,10 @@ final class EligibleTargetOnly implements Invariant {
               switchover.group().equals(group) && !mayStillBeRolledBack(switchover, nowNanos));
       rollbackDeadlinesNanos.replaceAll(
           (switchover, until) -> switchover.group().equals(group) ? Long.MAX_VALUE : until);
-      if (from != null && (cause.isSwitchover() || isOnStandby(from, truth))) {
-        rollbackDeadlinesNanos.put(new Switchover(group, from), Long.MAX_VALUE);
+      // The event names no former owner if that node had not finished starting the group.
+      String left = from == null && cause instanceof Cause.NodeStandby(String node) ? node : from;
+      if (left != null && (cause.isSwitchover() || isOnStandby(left, truth))) {
+        rollbackDeadlinesNanos.put(new Switchover(group, left), Long.MAX_VALUE);
       }
     } else if (event instanceof ClusterEvent.OwnerChanged ownerChange) {
       long endNanos = nowNanos + rollbackWindow(truth).toNanos();
