@@ -11,6 +11,7 @@ import dev.handoff.simulation.invariant.Fact;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -174,7 +175,7 @@ final class StoreReturnsTest {
     }
 
     void expectServedBy(String node) {
-      if (!isServed() || !node.equals(record().group("web").owner())) {
+      if (!isServed() || !Objects.requireNonNull(machines.get(node)).hasStarted("httpd")) {
         problems.add(node + " does not serve");
       }
     }
