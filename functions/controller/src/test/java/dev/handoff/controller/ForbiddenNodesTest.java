@@ -25,24 +25,6 @@ import org.junit.jupiter.params.provider.CsvSource;
  * Which nodes a spec forbids. This test is not in placement, because it needs the spec's reader.
  */
 class ForbiddenNodesTest {
-  private static final String SPEC =
-      """
-      cluster: c
-      symmetric-cluster: %s
-      self-fencing: {do: ignore}
-      nodes: {a: {}, b: {attributes: {rack: two}}}
-      probes: {net: {type: ping, hosts: [10.0.0.1]}}
-      groups:
-        web:
-          resources:
-            httpd: {type: systemd, unit: httpd}
-            php: {type: systemd, unit: php}
-            stats: {type: systemd, unit: stats, critical: false}
-        db: {resources: {pg: {type: systemd, unit: pg}, dump: {type: systemd, unit: dump, critical: false}}}
-        disk: {resources: {mount: {type: systemd, unit: mount}}}
-      constraints: [%s]
-      """;
-
   @ParameterizedTest(name = "{1}")
   @CsvSource(
       delimiter = '|',
@@ -116,7 +98,25 @@ class ForbiddenNodesTest {
             .replace("{at ", "{type: location, group: ")
             .replace("{tie ", "{type: colocation, group: ")
             .replace("BAN", "score: -INFINITY");
-    SpecResult read = SpecReader.read("spec", SPEC.formatted(symmetric, yaml));
+    String text =
+        """
+        cluster: c
+        symmetric-cluster: %s
+        self-fencing: {do: ignore}
+        nodes: {a: {}, b: {attributes: {rack: two}}}
+        probes: {net: {type: ping, hosts: [10.0.0.1]}}
+        groups:
+          web:
+            resources:
+              httpd: {type: systemd, unit: httpd}
+              php: {type: systemd, unit: php}
+              stats: {type: systemd, unit: stats, critical: false}
+          db: {resources: {pg: {type: systemd, unit: pg}, dump: {type: systemd, unit: dump, critical: false}}}
+          disk: {resources: {mount: {type: systemd, unit: mount}}}
+        constraints: [%s]
+        """
+            .formatted(symmetric, yaml);
+    SpecResult read = SpecReader.read("spec", text);
     return assertInstanceOf(SpecResult.Valid.class, read, read::toString).spec();
   }
 }

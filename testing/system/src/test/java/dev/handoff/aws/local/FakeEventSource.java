@@ -12,12 +12,6 @@ public final class FakeEventSource implements AutoCloseable {
 
   private static final URI NOWHERE = URI.create("http://127.0.0.1:1");
 
-  private static final String MAPPING =
-      """
-      {"UUID": "u-1", "State": "%s", "LastProcessingResult": "OK",
-       "EventSourceArn": "arn:aws:dynamodb:us-east-1:123456789012:table/%s-nodes/stream/1"}
-      """;
-
   private final AwsRecordingFront front;
   private volatile boolean isEnabled = true;
 
@@ -29,11 +23,19 @@ public final class FakeEventSource implements AutoCloseable {
               String query = exchange.getRequestURI().getQuery();
               String found =
                   ("FunctionName=" + installation + ":live").equals(query)
-                      ? MAPPING.formatted(isEnabled ? "Enabled" : "Disabled", installation)
+                      ? describeMapping(installation)
                       : "";
               String reply = "{\"EventSourceMappings\": [" + found + "]}";
               AwsRecordingFront.answer(exchange, 200, reply.getBytes(StandardCharsets.UTF_8));
             });
+  }
+
+  private String describeMapping(String installation) {
+    return """
+    {"UUID": "u-1", "State": "%s", "LastProcessingResult": "OK",
+     "EventSourceArn": "arn:aws:dynamodb:us-east-1:123456789012:table/%s-nodes/stream/1"}
+    """
+        .formatted(isEnabled ? "Enabled" : "Disabled", installation);
   }
 
   public URI endpoint() {
