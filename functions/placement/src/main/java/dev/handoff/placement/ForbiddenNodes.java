@@ -59,16 +59,43 @@ public final class ForbiddenNodes {
       return false;
     }
     return spec.node(node)
-        .filter(found -> new ForbiddenNodes(spec, found, now).cannotPlace(group))
+        .filter(found -> !new ForbiddenNodes(spec, found, now).findExcluded(group).isEmpty())
         .isPresent();
   }
 
-  private boolean cannotPlace(GroupSpec group) {
+  /**
+   * Returns the resource for which the spec forbids the node, if placement could still put the
+   * resources before it there. Returns empty if the node is allowed, or is forbidden for them all.
+   */
+  public static Optional<String> findLaterForbiddenResource(
+      ClusterSpec spec, GroupSpec group, String node) {
+    if (spec.constraints().stream().noneMatch(each -> isAboutAResource(spec, each))) {
+      return Optional.empty();
+    }
+    return spec.node(node)
+        .flatMap(
+            found -> new ForbiddenNodes(spec, found, null).findExcluded(group).stream().findFirst())
+        .filter(first -> !first.equals(group.resources().getFirst().name()));
+  }
+
+  private static boolean isAboutAResource(ClusterSpec spec, Constraint constraint) {
+    return switch (constraint) {
+      case Constraint.OnNode on -> spec.group(on.group()).isEmpty();
+      case Constraint.ByRule by -> spec.group(by.group()).isEmpty();
+      case Constraint.Colocation pair -> spec.group(pair.group()).isEmpty();
+      case Constraint.Order _ -> false;
+    };
+  }
+
+  /**
+   * Returns the resources that the group needs, and that cannot run on the node, in their order.
+   */
+  private List<String> findExcluded(GroupSpec group) {
     List<OnNode> locations = new ArrayList<>();
     spec.constraints().forEach(each -> toLocationOnNode(each).ifPresent(locations::add));
     // Skip placement if nothing can exclude the node, because one evaluation asks many times.
     if (spec.symmetric() && locations.stream().noneMatch(on -> on.score().isMinusInfinity())) {
-      return false;
+      return List.of();
     }
     List<PlacementConstraint> constraints = new ArrayList<>(locations);
     for (Constraint constraint : spec.constraints()) {
@@ -86,7 +113,8 @@ public final class ForbiddenNodes {
     var problem = new PlacementProblem(Instant.EPOCH, policy, List.of(node), units, constraints);
     return Placement.place(problem).unit(group.name()).stream()
         .flatMap(unit -> unit.unplacedMembers().stream())
-        .anyMatch(resource -> isNeeded(group, resource));
+        .filter(resource -> isNeeded(group, resource))
+        .toList();
   }
 
   /**

@@ -20,6 +20,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -101,9 +102,24 @@ class ForbiddenNodeTest extends ScriptedCluster {
     assertInstanceOf(Operator.Reply.Refused.class, reply);
   }
 
-  /** With a ban of the service, the address starts, and another alert reports the rest. */
   @ParameterizedTest
-  @EnumSource(names = "RESOURCE", mode = EnumSource.Mode.EXCLUDE)
+  @EnumSource
+  void theAddressDoesNotGoToItEvenIfNoOtherNodeIsLeft(BanSpelling spelling) {
+    apply(bootForbidding(spelling, "b", "c"));
+    pass(Duration.ofMinutes(2));
+
+    begin("a", FaultKind.NODE_CRASH);
+    pass(Duration.ofMinutes(2));
+
+    assertEquals(
+        List.of("a"),
+        events(ClusterEvent.HandoverBegun.class).stream()
+            .flatMap(begun -> Stream.ofNullable(begun.to()))
+            .toList());
+  }
+
+  @ParameterizedTest
+  @EnumSource
   void aNewGroupThatIsAllowedNowherePages(BanSpelling spelling) {
     apply(bootForbidding(spelling, "a", "b", "c"));
     pass(Duration.ofMinutes(3));
