@@ -9,7 +9,6 @@ import dev.handoff.events.spec.Resource;
 import dev.handoff.events.spec.Service;
 import dev.handoff.events.spec.ServiceType;
 import dev.handoff.events.spec.TargetRoles;
-import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -67,30 +66,30 @@ record IncompleteStops(ClusterSpec spec, Names names, Problems problems) {
             && local.address().equals(elastic.privateIp()));
   }
 
+  /**
+   * Offers the edit with which Handoff stops the service. {@code managed: false} is no such edit:
+   * the service would keep serving, and placement would keep the group on its node.
+   */
   private void askHowToStop(String service) {
-    List<Offer> offers = new ArrayList<>();
-    boolean isShared = spec.groupsWithResource(service).size() > 1;
-    if (!isShared) {
-      offers.add(
-          new Offer(
-              Answer.STOPS_WITH_GROUP,
-              "runs: active",
-              List.of(
-                  "This replaces 'runs: everywhere'. Handoff stops the service on all nodes.",
-                  "Change it back when you start the group again.")));
-    }
-    offers.add(
-        new Offer(
-            Answer.OPERATOR_STOPS_SERVICE,
-            "managed: false",
-            List.of(
-                "Handoff leaves the service alone. It serves until you stop it on each node.")));
+    Offer offer =
+        spec.groupsWithResource(service).size() > 1
+            ? new Offer(
+                Answer.STOPS_SERVICE,
+                "remove it from each group",
+                List.of(
+                    "Handoff stops the service on all nodes. Also remove a group that is then empty.",
+                    "Add it again when you start one of the groups."))
+            : new Offer(
+                Answer.STOPS_SERVICE,
+                "runs: active",
+                List.of(
+                    "This replaces 'runs: everywhere'. Handoff stops the service on all nodes.",
+                    "Change it back when you start the group again."));
     problems.askForChoice(
         names.placeOfResource(service),
-        "%s runs everywhere, so it would keep serving although its group is stopped; give it %s:"
-            .formatted(
-                Problems.quote(service), isShared ? "this key in each group" : "one of these keys"),
-        offers,
+        Problems.quote(service)
+            + " runs everywhere, so it would keep serving although its group is stopped; make this change:",
+        List.of(offer),
         List.of());
   }
 }

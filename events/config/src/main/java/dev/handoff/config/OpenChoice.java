@@ -21,14 +21,13 @@ public record OpenChoice(SpecProblem question, List<Offer> offers, List<String> 
     TWO_COPIES,
     BEACON_ADDS_ADDRESS,
     TOOL_ADDS_ADDRESS,
-    STOPS_WITH_GROUP,
-    OPERATOR_STOPS_SERVICE
+    STOPS_SERVICE
   }
 
   /**
    * One way to make the choice.
    *
-   * @param line the YAML to add
+   * @param line the YAML to add, or the edit to make if no YAML is added
    * @param price sentences that say what it does and costs
    */
   public record Offer(Answer answer, String line, List<String> price) {}

@@ -23,8 +23,9 @@ record OpenChoices(
 
   void report() {
     if (spec.fence() == Fencing.NONE && !specOrigin.child("self-fencing").child("do").isInFile()) {
+      // A stopped group runs no program. The file that starts it again has to make the choice.
       spec.groups().stream()
-          .filter(GroupSpec::hasExclusiveProgram)
+          .filter(group -> group.hasExclusiveProgram() && !spec.stops(group))
           .findFirst()
           .ifPresent(this::askForProtection);
     }

@@ -163,19 +163,28 @@ class OpenChoicesTest {
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
-      textBlock =
-          """
-          runs: active;managed: false | g: {resources: {EIP, PROXY}}
-          managed: false              | g: {resources: {EIP, PROXY}}, h: {resources: {LOOPBACK, PROXY}}
-          """)
-  void eachOfferMakesTheStopAcceptable(String offers, String groups) {
-    String yaml = stopped(true, groups);
+      value = {"true | g: {resources: {EIP, PROXY}}", "false | g: {OFF, resources: {EIP, PROXY}}"})
+  void theOfferMakesTheStopAcceptableWithoutAProtection(boolean all, String groups) {
+    String yaml = stopped(all, groups).replace(IGNORE, "");
 
-    assertEquals(List.of(offers.split(";")), offeredLines(yaml));
-    for (String line : offeredLines(yaml)) {
-      String keys = line.startsWith("runs") ? line : "runs: everywhere, " + line;
-      assertEquals(List.of(), read(yaml.replace("runs: everywhere", keys)).openChoices());
-    }
+    assertEquals(List.of("runs: active"), offeredLines(yaml));
+    assertEquals(List.of(), read(yaml.replace("runs: everywhere", "runs: active")).openChoices());
+  }
+
+  @Test
+  void aStartedGroupBesideAStoppedOneStillNeedsAProtection() {
+    String groups = "g: {OFF, resources: {x: %s}}, h: {resources: {y: {type: systemd, unit: y}}}";
+    String yaml = stopped(false, groups.formatted(DATABASE)).replace(IGNORE, "");
+
+    assertTrue(read(yaml).describeOpenChoices().contains("'y' must run on only one node"));
+  }
+
+  @Test
+  void aServiceOfSeveralStoppedGroupsHasToLeaveTheSpec() {
+    String groups = "g: {resources: {EIP, PROXY}}, h: {resources: {LOOPBACK, PROXY}}";
+
+    assertEquals(List.of("remove it from each group"), offeredLines(stopped(true, groups)));
+    assertEquals(List.of(), read(stopped(true, groups.replace(", PROXY", ""))).openChoices());
   }
 
   private static String stopped(boolean all, String groups) {

@@ -166,7 +166,7 @@ public final class SpecWriter {
   private List<String> markIncompleteStops(SpecResult.Valid valid) {
     List<String> messages = new ArrayList<>();
     for (OpenChoice choice : valid.openChoices()) {
-      if (choice.findFirstOffer(OpenChoice.Answer.OPERATOR_STOPS_SERVICE).isPresent()) {
+      if (choice.findFirstOffer(OpenChoice.Answer.STOPS_SERVICE).isPresent()) {
         String advice =
             choice.offers().stream()
                 .map(offer -> "'" + offer.line() + "'")

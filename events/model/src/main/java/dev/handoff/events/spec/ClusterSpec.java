@@ -108,6 +108,23 @@ public record ClusterSpec(
     return options.contains(ClusterOption.KEEP_TRYING);
   }
 
+  /** Returns whether a {@code target-role} or {@code stop-all-resources} stops the group. */
+  public boolean stops(GroupSpec group) {
+    return TargetRoles.isStopped(group) || (stopsAll() && group.isManaged());
+  }
+
+  /**
+   * Returns whether the spec stops a managed group although that ends none of its services. For
+   * example, its proxy runs everywhere for another group, or Handoff only monitors it.
+   */
+  public boolean stopsButLeavesRunning(GroupSpec group) {
+    List<Resource> started = stopsAll() ? List.of() : TargetRoles.startedResources(group);
+    return group.isManaged()
+        && stops(group)
+        && group.controlledServices().stream()
+            .allMatch(service -> started.stream().anyMatch(r -> r.name().equals(service.name())));
+  }
+
   /** Returns whether {@code stop-all-resources} is set, which stops all managed resources. */
   public boolean stopsAll() {
     return options.contains(ClusterOption.STOP_ALL);
