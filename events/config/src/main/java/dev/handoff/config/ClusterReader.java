@@ -71,6 +71,8 @@ final class ClusterReader {
     Origin origin = Origin.of(root, "the spec");
     new SpecChecks(problems, names, origin).check(spec, defaults.meta(), constraints);
     if (problems.hasNoErrors()) {
+      spec.groups()
+          .forEach(each -> problems.locateGroup(each.name(), names.placeOfGroup(each.name())));
       new OpenChoices(spec, timing, origin, names, problems).report();
     }
     return spec;

@@ -24,7 +24,6 @@ import java.util.stream.Stream;
 final class ConstraintChecks {
 
   private final Problems problems;
-  private final Names names;
 
   /**
    * A directed graph of groups, with one edge for each constraint of one kind (colocation or
@@ -37,9 +36,8 @@ final class ConstraintChecks {
     }
   }
 
-  ConstraintChecks(Problems problems, Names names) {
+  ConstraintChecks(Problems problems) {
     this.problems = problems;
-    this.names = names;
   }
 
   void check(ClusterSpec spec, List<Placed<Constraint>> constraints) {
@@ -62,9 +60,6 @@ final class ConstraintChecks {
         }
         case Constraint.OnNode location -> {}
       }
-    }
-    if (!spec.symmetric()) {
-      spec.groups().forEach(group -> warnIfNoLocationConstraint(spec, group, constraints));
     }
   }
 
@@ -183,29 +178,6 @@ final class ConstraintChecks {
               .map(n -> "; did you mean '" + n + "'?")
               .orElse("");
       problems.warn(place, "no node and no probe has the attribute " + Problems.quote(name) + hint);
-    }
-  }
-
-  private void warnIfNoLocationConstraint(
-      ClusterSpec spec, GroupSpec group, List<Placed<Constraint>> constraints) {
-    boolean hasLocation =
-        constraints.stream()
-            .map(Placed::value)
-            .anyMatch(constraint ->
-                switch (constraint) {
-                  case Constraint.OnNode location ->
-                      spec.groupsOf(location.group()).contains(group);
-                  case Constraint.ByRule location ->
-                      spec.groupsOf(location.group()).contains(group);
-                  case Constraint.Colocation colocation -> false;
-                  case Constraint.Order _ -> false;
-                });
-    if (!hasLocation) {
-      problems.warn(
-          names.placeOfGroup(group.name()),
-          "group "
-              + Problems.quote(group.name())
-              + " may run nowhere: the cluster is not symmetric and no location names the group");
     }
   }
 }

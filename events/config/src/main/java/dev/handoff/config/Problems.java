@@ -23,6 +23,7 @@ public final class Problems {
   private final List<SpecProblem> problems = new ArrayList<>();
   private final List<SpecProblem> warnings = new ArrayList<>();
   private final List<OpenChoice> openChoices = new ArrayList<>();
+  private final Map<String, Place> placesOfGroups = new HashMap<>();
   private final Map<SpecProblem, Typo> typos = new HashMap<>();
 
   /**
@@ -108,6 +109,15 @@ public final class Problems {
       var question = new SpecProblem(file, place.line(), place.column(), message, "");
       openChoices.add(new OpenChoice(question, offers, notes));
     }
+  }
+
+  /** Records where a group is declared, for the warnings that other modules add. */
+  void locateGroup(String group, Place place) {
+    placesOfGroups.put(group, place);
+  }
+
+  GroupPlaces groupPlaces() {
+    return new GroupPlaces(file, placesOfGroups);
   }
 
   List<OpenChoice> openChoices() {

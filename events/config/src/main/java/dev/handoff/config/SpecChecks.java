@@ -90,7 +90,7 @@ public final class SpecChecks {
       new ProgramChecks(values, specOrigin.child("groups")).check(spec);
       new PoolChecks(values, specOrigin).check(spec);
       new FollowChecks(values, specOrigin).check(spec, constraints);
-      new ConstraintChecks(problems, names).check(spec, constraints);
+      new ConstraintChecks(problems).check(spec, constraints);
     }
   }
 

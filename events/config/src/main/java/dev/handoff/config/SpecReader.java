@@ -54,7 +54,8 @@ public final class SpecReader {
       ClusterSpec spec =
           problems.readWithoutCascadingErrors(collector -> new ClusterReader(collector).read(root));
       if (problems.hasNoErrors()) {
-        return new SpecResult.Valid(spec, text, problems.warnings(), problems.openChoices());
+        return new SpecResult.Valid(
+            spec, text, problems.warnings(), problems.openChoices(), problems.groupPlaces());
       }
     }
     return new SpecResult.Invalid(problems.sortedErrors());

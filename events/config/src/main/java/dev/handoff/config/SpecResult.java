@@ -15,11 +15,20 @@ public sealed interface SpecResult {
    * @param openChoices the choices that the file must make before it is applied
    */
   record Valid(
-      ClusterSpec spec, @Nullable String text, List<String> warnings, List<OpenChoice> openChoices)
+      ClusterSpec spec,
+      @Nullable String text,
+      List<String> warnings,
+      List<OpenChoice> openChoices,
+      GroupPlaces groupPlaces)
       implements SpecResult {
     public Valid {
       warnings = List.copyOf(warnings);
       openChoices = List.copyOf(openChoices);
+    }
+
+    /** Returns a copy with other warnings. */
+    public Valid withWarnings(List<String> newWarnings) {
+      return new Valid(spec, text, newWarnings, openChoices, groupPlaces);
     }
 
     /** Returns the message with which a command refuses the file for its open choices. */

@@ -137,23 +137,6 @@ class SpecWarningsTest {
   }
 
   @Test
-  void warnsOfAGroupThatMayRunNowhere() {
-    assertEquals(
-        List.of(
-            "f:4:16: warning: group 'h' may run nowhere: the cluster is not symmetric and no"
-                + " location names the group"),
-        warnings(
-            """
-            cluster: w
-            nodes: {a: }
-            groups: {g: {resources: {s: {type: systemd, unit: s}}},
-                           h: {resources: {t: {type: systemd, unit: t}}}}
-            symmetric-cluster: false
-            constraints: [{type: location, group: s, score: 0, node: a}]
-            """));
-  }
-
-  @Test
   void warnsOfATimeoutTooShortForTheKernelToTakeAnAddressFromADeadNode() {
     String spec =
         """

@@ -3,7 +3,6 @@ package dev.handoff.placement;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.Constraint;
 import dev.handoff.events.spec.GroupSpec;
-import dev.handoff.events.spec.NodeSpec;
 import dev.handoff.events.spec.Resource;
 import dev.handoff.events.spec.Rule;
 import dev.handoff.events.spec.Score;
@@ -12,6 +11,7 @@ import dev.handoff.placement.PlacementConstraint.OnNode;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -29,15 +29,22 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ForbiddenNodes {
 
+  /** The reason to show for a group that {@link #isForbiddenEverywhere is forbidden everywhere}. */
+  public static final String NO_NODE_ALLOWED = "the spec allows it on no node";
+
+  /** Stands for an instance that may yet join a pool, so any rule may favor it. */
+  private static final Candidate FUTURE_MEMBER =
+      new Candidate("#future-member", Candidate.Availability.ONLINE, Map.of());
+
   private final ClusterSpec spec;
   private final Candidate node;
 
   /** The time for rules that test the date, or null to assume the date that favors the node. */
   private final @Nullable Instant now;
 
-  private ForbiddenNodes(ClusterSpec spec, NodeSpec node, @Nullable Instant now) {
+  private ForbiddenNodes(ClusterSpec spec, Candidate node, @Nullable Instant now) {
     this.spec = spec;
-    this.node = new Candidate(node.name(), Candidate.Availability.ONLINE, node.attributes());
+    this.node = node;
     this.now = now;
   }
 
@@ -59,8 +66,22 @@ public final class ForbiddenNodes {
       return false;
     }
     return spec.node(node)
+        .map(ForbiddenNodes::toCandidate)
         .filter(found -> !new ForbiddenNodes(spec, found, now).findExcluded(group).isEmpty())
         .isPresent();
+  }
+
+  /**
+   * Returns whether the spec keeps the group off all its nodes, and off every instance that could
+   * join one of its pools.
+   *
+   * @param now the time for rules that test the date, or null to ask about all times
+   */
+  public static boolean isForbiddenEverywhere(
+      ClusterSpec spec, GroupSpec group, @Nullable Instant now) {
+    return spec.nodes().stream().allMatch(node -> isForbiddenAt(spec, group, node.name(), now))
+        && (spec.pools().isEmpty()
+            || !new ForbiddenNodes(spec, FUTURE_MEMBER, now).findExcluded(group).isEmpty());
   }
 
   /**
@@ -73,9 +94,14 @@ public final class ForbiddenNodes {
       return Optional.empty();
     }
     return spec.node(node)
+        .map(ForbiddenNodes::toCandidate)
         .flatMap(
             found -> new ForbiddenNodes(spec, found, null).findExcluded(group).stream().findFirst())
         .filter(first -> !first.equals(group.resources().getFirst().name()));
+  }
+
+  private static Candidate toCandidate(NodeSpec node) {
+    return new Candidate(node.name(), Candidate.Availability.ONLINE, node.attributes());
   }
 
   private static boolean isAboutAResource(ClusterSpec spec, Constraint constraint) {
@@ -164,7 +190,7 @@ public final class ForbiddenNodes {
       case Rule.Any any -> any.rules().stream().anyMatch(part -> matchesAtBest(part, favorable));
       case Rule.Between _ -> now == null ? favorable : RuleEvaluator.matches(rule, node, now);
       case Rule.Defined _, Rule.NotDefined _, Rule.Compare _ ->
-          AttributeCondition.allIn(rule).anyMatch(this::testsProbe)
+          node.equals(FUTURE_MEMBER) || AttributeCondition.allIn(rule).anyMatch(this::testsProbe)
               ? favorable
               : RuleEvaluator.matches(rule, node, Instant.EPOCH);
     };

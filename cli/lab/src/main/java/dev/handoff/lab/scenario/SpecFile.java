@@ -7,6 +7,7 @@ import dev.handoff.config.SpecResult;
 import dev.handoff.config.YamlText;
 import dev.handoff.controller.operation.Admission;
 import dev.handoff.ui.Variables;
+import dev.handoff.ui.operator.PlacementWarnings;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -58,7 +59,7 @@ public final class SpecFile {
 
   /**
    * Returns an invalid result if the controller would refuse to admit the spec, for example because
-   * of its size. Otherwise returns the given result.
+   * of its size. Otherwise returns the given result, with the warnings that need placement.
    */
   static SpecResult checkAdmission(Path file, SpecResult result) {
     return switch (result) {
@@ -66,7 +67,7 @@ public final class SpecFile {
       case SpecResult.Valid valid -> {
         Optional<String> objection = Admission.refusalReason(valid.spec(), Instant.now());
         yield objection.isEmpty()
-            ? valid
+            ? PlacementWarnings.addTo(valid)
             : new SpecResult.Invalid(
                 List.of(new SpecProblem(file.toString(), 1, 1, objection.get(), "")));
       }

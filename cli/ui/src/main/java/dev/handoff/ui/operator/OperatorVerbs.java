@@ -69,7 +69,7 @@ public final class OperatorVerbs {
         case SpecResult.Valid valid when !valid.openChoices().isEmpty() ->
             throw new InvalidInputException(valid.describeOpenChoices());
         case SpecResult.Valid valid -> {
-          warnings = valid.warnings();
+          warnings = PlacementWarnings.addTo(valid).warnings();
           placeholders = Placeholders.findIn(directory.resolve(file), valid.spec());
           text = Objects.requireNonNullElse(valid.text(), "");
           var apply = OperatorCommand.Apply.ofFile(valid.spec(), valid.text());
