@@ -24,6 +24,9 @@ final class Judge {
   }
 
   Verdict verdictForNode(int node, List<Term> terms) {
+    if (table.managed[member] && table.problem.policy().stopAll() && isEligible(node)) {
+      return new Verdict.AllStopped();
+    }
     if (!table.managed[member] || (winner < 0 && isEligible(node))) {
       return new Verdict.NotConsidered();
     }

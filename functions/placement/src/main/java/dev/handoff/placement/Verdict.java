@@ -17,6 +17,7 @@ public sealed interface Verdict {
               .formatted(v.resources, v.winner, v.winnerResources);
       case LaterByName v -> "equal score, but %s comes first by name".formatted(v.winner);
       case NotConsidered _ -> "not considered: the resource is not managed";
+      case AllStopped _ -> "stop-all-resources is on";
     };
   }
 
@@ -62,9 +63,9 @@ public sealed interface Verdict {
   /** The node ties with the winner, whose name sorts first. */
   record LaterByName(String winner) implements Verdict {}
 
-  /**
-   * Placement did not choose among the nodes, because the resource is unmanaged or because all
-   * resources are to be stopped.
-   */
+  /** Placement did not choose among the nodes, because the resource is unmanaged. */
   record NotConsidered() implements Verdict {}
+
+  /** The node is eligible, but placement chose none, because all resources are to be stopped. */
+  record AllStopped() implements Verdict {}
 }
