@@ -258,6 +258,7 @@ class DrillTest {
               lastResort,
               ineligible,
               reserve.isEmpty() && !ineligible.isEmpty(),
+              null,
               Map.of(),
               web.availability(),
               null);

@@ -61,8 +61,14 @@ record Headline(Level level, List<String> alerts, String title, List<String> not
     return active.isEmpty()
         ? "There is nothing to serve."
         : active.stream()
-            .map(group -> group.availability().describeAsSentence(group.name()))
+            .map(Headline::describeServedGroup)
             .collect(Collectors.joining(", ", "", "."));
+  }
+
+  private static String describeServedGroup(GroupView group) {
+    return group.isServedDespiteStop()
+        ? group.name() + " is stopped by the spec (" + group.despiteStop() + ")"
+        : group.availability().describeAsSentence(group.name());
   }
 
   /** Lists the commands that would let groups fail over again. */

@@ -155,7 +155,9 @@ public record ClusterHealth(Level level, List<Problem> problems) {
                   ? name + " has not started yet" + why
                   : name + ": " + service.reason()));
     }
-    return service.isServed() ? findProblemOfServedGroup(group) : Optional.empty();
+    return service.isServed() && !group.isServedDespiteStop()
+        ? findProblemOfServedGroup(group)
+        : Optional.empty();
   }
 
   /**

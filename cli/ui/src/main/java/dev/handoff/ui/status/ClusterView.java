@@ -166,6 +166,8 @@ public record ClusterView(
    *     switchover, by node name
    * @param ineligible the other nodes that cannot take over, with the reasons
    * @param lacksBackup whether the spec expects the group to fail over, but no node can take over
+   * @param despiteStop what clients still find of a group that the spec has stopped, such as "it
+   *     still answers on a", or null for any other group
    * @param unready why a node is not yet confirmed as ready to take over the group, by node name
    * @param availability whether the group is served
    * @param hold why the group is on hold, or null if it is not on hold
@@ -184,6 +186,7 @@ public record ClusterView(
       Map<String, String> lastResort,
       List<IneligibleNode> ineligible,
       @OmittedIfFalse boolean lacksBackup,
+      @Nullable String despiteStop,
       Map<String, String> unready,
       ServiceStatus availability,
       @Nullable HoldView hold) {
@@ -195,6 +198,11 @@ public record ClusterView(
       backups = List.copyOf(backups);
       lastResort = SortedCopy.of(lastResort);
       ineligible = List.copyOf(ineligible);
+    }
+
+    /** Returns whether the spec stops the group, but the stop leaves it served. */
+    public boolean isServedDespiteStop() {
+      return despiteStop != null;
     }
 
     /**
@@ -224,6 +232,7 @@ public record ClusterView(
           lastResort,
           ineligible,
           lacksBackup,
+          despiteStop,
           unready,
           new ServiceStatus(
               availability.state(), availability.node(), null, null, availability.outage()),

@@ -121,8 +121,10 @@ public final class StatusText {
   private String describeHealthyCluster() {
     List<String> stopped =
         view.groups().stream()
-            .filter(group -> !group.availability().isServed())
-            .map(GroupView::name)
+            .filter(group -> !group.availability().isServed() || group.isServedDespiteStop())
+            .map(group ->
+                group.name()
+                    + (group.isServedDespiteStop() ? " (" + group.despiteStop() + ")" : ""))
             .toList();
     if (!stopped.isEmpty()) {
       return ", stopped by the spec: " + String.join(", ", stopped);
@@ -235,9 +237,15 @@ public final class StatusText {
         start == null || !lasting
             ? ""
             : (service.isDown() ? "; down since " : "; in doubt since ") + formatTimestamp(start);
-    groupRows.add(buildLabeledRow(mark, group.name(), state + where + managed + why + outage));
-    if (!lasting && (!service.isServed() || group.state() != GroupState.ACTIVE)) {
-      groupRows.add(buildLabeledRow(mark, "", service.describe() + since));
+    if (group.isServedDespiteStop()) {
+      groupRows.add(
+          buildLabeledRow(
+              Mark.NONE, group.name(), "stopped by the spec, but " + group.despiteStop()));
+    } else {
+      groupRows.add(buildLabeledRow(mark, group.name(), state + where + managed + why + outage));
+      if (!lasting && (!service.isServed() || group.state() != GroupState.ACTIVE)) {
+        groupRows.add(buildLabeledRow(mark, "", service.describe() + since));
+      }
     }
     group.reasons().forEach(reason -> groupRows.add(buildPlainRow(Mark.NONE, 2, "- " + reason)));
     for (String member : group.resources()) {

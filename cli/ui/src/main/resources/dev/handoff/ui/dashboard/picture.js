@@ -229,8 +229,9 @@ function createServiceRow() {
 
 function drawServiceRow(line, name, group, width) {
   const all = group.services.filter((s) => s.name === name);
-  const service = all.find((s) => s.node === group.owner) ?? all[0];
-  const state = group.owner ? service.state : "stopped";
+  const node = group.despiteStop ? group.availability.node : group.owner;
+  const service = all.find((s) => s.node === node) ?? all[0];
+  const state = node ? service.state : "stopped";
   const hasFailures = service.failCount > 0 && group.owner;
   const middle = 40 + LINE_HEIGHT * serviceNames(group).indexOf(name);
   const [mark, label, words] = line.children;

@@ -111,6 +111,7 @@ public final class SampleViews {
             : List.of(
                 new IneligibleNode("a", "httpd failed 2 of 2", List.of("handoff cleanup httpd a"))),
         failures >= 2,
+        null,
         Map.of(),
         owner == null
             ? ServiceStatus.notServed(null, "no node may run it")

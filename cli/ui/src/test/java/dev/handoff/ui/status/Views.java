@@ -131,6 +131,7 @@ public enum Views {
                           List.of("handoff cleanup front srv-lb01")),
                       new IneligibleNode("srv-lb02", "shut down", List.of())),
                   true,
+                  null,
                   Map.of(),
                   ServiceStatus.notServed(null, "eip points to no node"),
                   null)),
@@ -245,6 +246,7 @@ public enum Views {
         Map.of(),
         ineligible,
         reserve.isEmpty() && !ineligible.isEmpty(),
+        null,
         Map.of(),
         switch (service) {
           case RUNNING -> ServiceStatus.served(owner);
@@ -273,6 +275,7 @@ public enum Views {
         Map.of(),
         group.ineligible(),
         group.lacksBackup(),
+        group.despiteStop(),
         Map.of(),
         group.availability(),
         null);

@@ -172,15 +172,25 @@ public final class SpecEffects {
         owner != null && owner.equals(nextOwner) && !restartCauseByGroup.containsKey(name);
     if (old == null) {
       lines.add(
-          name
-              + " starts on "
-              + Objects.requireNonNullElse(nextOwner, "the best node")
-              + ", unless a node serves it already");
+          WithheldStart.describe(next.spec(), group, placement.now())
+              .orElse(
+                  name
+                      + " starts on "
+                      + Objects.requireNonNullElse(nextOwner, "the best node")
+                      + ", unless a node serves it already"));
+    } else if (owner == null && nextOwner != null && next.spec().stops(group)) {
+      // Placement gives a stopped group a node if an unmanaged service of it runs there, or if only
+      // its addresses are started.
+      addRemovedResourceEffects(old, group);
+      lines.add("%s is assigned to %s, but the spec still stops it".formatted(name, nextOwner));
     } else {
       addRemovedResourceEffects(old, group);
       if (!staysOnOwner) {
         addOwnerChangeEffects(name, owner, nextOwner);
       }
+    }
+    if (old != null && !before.spec().stops(old) && next.spec().stopsButLeavesRunning(group)) {
+      addStillAnswersEffect(group);
     }
     if (!staysOnOwner) {
       group.addresses().forEach(address -> addJoiningAddressEffect(address, name));
@@ -188,6 +198,19 @@ public final class SpecEffects {
     addResourceEffects(
         old == null ? List.of() : old.services(), group, staysOnOwner ? owner : null);
     addDeferredRestarts(group, owner != null && !staysOnOwner);
+  }
+
+  /** Adds a line for a group whose stop ends none of its services, so that it keeps serving. */
+  private void addStillAnswersEffect(GroupSpec group) {
+    List<String> services = group.services().stream().map(Service::name).toList();
+    if (!services.isEmpty()) {
+      lines.add(
+          "%s still answers while %s %s, and no longer fails over"
+              .formatted(
+                  group.name(),
+                  String.join(", ", services),
+                  services.size() == 1 ? "runs" : "run"));
+    }
   }
 
   /**

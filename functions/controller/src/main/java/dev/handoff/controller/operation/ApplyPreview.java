@@ -2,6 +2,7 @@ package dev.handoff.controller.operation;
 
 import dev.handoff.controller.change.SpecChanges;
 import dev.handoff.controller.change.SpecEffects;
+import dev.handoff.controller.change.WithheldStart;
 import dev.handoff.controller.liveness.Evidence;
 import dev.handoff.controller.port.Addresses.Located;
 import dev.handoff.controller.port.Addresses.Place;
@@ -95,7 +96,9 @@ public record ApplyPreview(
                 List.of("cluster " + spec.cluster() + " created"),
                 spec.groups().stream()
                     .filter(GroupSpec::isManaged)
-                    .map(group -> describeFirstStart(group, addressLocations))
+                    .map(group ->
+                        WithheldStart.describe(spec, group, now)
+                            .orElseGet(() -> describeFirstStart(group, addressLocations)))
                     .toList(),
                 false,
                 false));

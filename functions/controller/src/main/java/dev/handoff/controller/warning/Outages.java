@@ -77,8 +77,7 @@ record Outages(ClusterRecord record, Serving serving, ClusterLiveness liveness) 
     if (group == null) {
       return Optional.of("the group was removed from the spec");
     }
-    if (RequiredResources.isStoppedBySpec(group)
-        || (record.spec().stopsAll() && group.isManaged())) {
+    if (record.spec().stops(group)) {
       return Optional.of("the spec stops the group");
     }
     return isExcludedFromAllNodes(record, group)
