@@ -3,6 +3,7 @@ package dev.handoff.placement;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.Constraint;
 import dev.handoff.events.spec.GroupSpec;
+import dev.handoff.events.spec.NodeSpec;
 import dev.handoff.events.spec.Resource;
 import dev.handoff.events.spec.Rule;
 import dev.handoff.events.spec.Score;
