@@ -173,8 +173,9 @@ class OpenChoicesTest {
 
   @Test
   void aStartedGroupBesideAStoppedOneStillNeedsAProtection() {
-    String groups = "g: {OFF, resources: {x: %s}}, h: {resources: {y: {type: systemd, unit: y}}}";
-    String yaml = stopped(false, groups.formatted(DATABASE)).replace(IGNORE, "");
+    String groups =
+        "g: {OFF, resources: {x: " + DATABASE + "}}, h: {resources: {y: {type: systemd, unit: y}}}";
+    String yaml = stopped(false, groups).replace(IGNORE, "");
 
     assertTrue(read(yaml).describeOpenChoices().contains("'y' must run on only one node"));
   }

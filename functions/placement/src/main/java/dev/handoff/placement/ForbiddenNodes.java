@@ -191,7 +191,7 @@ public final class ForbiddenNodes {
       case Rule.Any any -> any.rules().stream().anyMatch(part -> matchesAtBest(part, favorable));
       case Rule.Between _ -> now == null ? favorable : RuleEvaluator.matches(rule, node, now);
       case Rule.Defined _, Rule.NotDefined _, Rule.Compare _ ->
-          node.equals(FUTURE_MEMBER) || AttributeCondition.allIn(rule).anyMatch(this::testsProbe)
+          (node.equals(FUTURE_MEMBER) || AttributeCondition.allIn(rule).anyMatch(this::testsProbe))
               ? favorable
               : RuleEvaluator.matches(rule, node, Instant.EPOCH);
     };
