@@ -58,6 +58,18 @@ class ForbiddenNodeTest extends ScriptedCluster {
 
   @ParameterizedTest
   @EnumSource
+  void itIsNotBlamedForAServiceThatItDoesNotNeed(BanSpelling spelling) {
+    ClusterSpec spec = bootForbidding(spelling, "c");
+    begin("c", FaultKind.CHECK_UNKNOWN);
+
+    apply(spec);
+    pass(Duration.ofMinutes(5));
+
+    assertEquals(List.of(), events(ClusterEvent.WarningRaised.class));
+  }
+
+  @ParameterizedTest
+  @EnumSource
   void anAdoptedGroupFailsOverAlthoughItCannotCheckItsService(BanSpelling spelling) {
     ClusterSpec spec = bootForbidding(spelling, "c");
     begin("c", FaultKind.CHECK_UNKNOWN);
