@@ -45,9 +45,10 @@ run "the_controller_is_its_two_functions_and_no_other" {
 run "it_may_keep_state_hear_alert_and_move_private_ips" {
   assert {
     condition = [
-      for statement in oci_identity_policy.function.statements : regex("to ([a-z]+ [a-z-]+) in", statement)[0]
+      for statement in oci_identity_policy.function.statements : regex("to ([a-z]+ [a-z-]+|{.*}) in", statement)[0]
       ] == [
       "manage objects", "inspect streams", "use stream-pull", "use ons-topics", "use metrics",
+      "{ SUBNET_READ, ROUTE_TABLE_READ, NAT_GATEWAY_READ }",
       "use private-ips", "use vnics", "use subnets",
     ]
     error_message = "What it has without being asked for anything."
@@ -69,7 +70,7 @@ run "what_else_it_may_move_is_asked_for" {
 
   assert {
     condition = setintersection(
-      toset([for s in oci_identity_policy.function.statements : regex("to [a-z]+ ([a-z0-9-]+) in", s)[0]]),
+      toset(flatten([for s in oci_identity_policy.function.statements : regexall("to [a-z]+ ([a-z0-9-]+) in", s)])),
       ["public-ips", "route-tables", "ipv6s", "instances"]
     ) == toset(["public-ips", "route-tables", "ipv6s", "instances"])
     error_message = "A kind of address, or powering off, without its right."
@@ -125,7 +126,7 @@ run "the_network_may_be_in_a_compartment_of_its_own" {
   assert {
     condition = alltrue([
       for s in oci_identity_policy.function.statements : strcontains(
-        s, can(regex("(private-ips|vnics|subnets)", s)) ? "in compartment id ocid1.compartment.oc1..net" : "in compartment id ocid1.compartment.oc1..c"
+        s, can(regex("(private-ips|vnics|subnets|SUBNET_READ)", s)) ? "in compartment id ocid1.compartment.oc1..net" : "in compartment id ocid1.compartment.oc1..c"
       )
     ])
     error_message = "State here, addresses there."
