@@ -242,8 +242,8 @@ final class OutsideCheckExpectations {
    *
    * <p>An owner that has passed the check since it got the group loses the group only with {@code
    * on-fail: move}. An owner that has not passed loses it regardless of {@code on-fail}, unless the
-   * other node fails the check too or is about to be terminated, or a tentative move has already
-   * been undone.
+   * other node is about to be terminated, or a tentative move has already been undone. Neither
+   * loses it to a node that fails the check too, because two nodes cannot tell which is blocked.
    */
   boolean mustMoveGroup(
       GroupSpec group,
@@ -257,13 +257,13 @@ final class OutsideCheckExpectations {
     }
     Ownership ownership = ownershipOf(group.name());
     boolean hasOnFailMove = check.onFail() == OutsideCheck.OnFail.MOVE;
-    if (owner.equals(ownership.ownerSeenPassing)) {
-      return hasOnFailMove;
-    }
     Long backupFailedAtNanos = ownership.backupFailedAtNanos.get(availableNode);
     boolean bothNodesFailCheck =
         backupFailedAtNanos != null
             && nowNanos - backupFailedAtNanos < TimeLimits.SCHEDULE_INTERVAL.toNanos();
+    if (owner.equals(ownership.ownerSeenPassing)) {
+      return hasOnFailMove && !bothNodesFailCheck;
+    }
     return (hasOnFailMove || !ownership.nodesThatReallyPassed.contains(owner))
         && !bothNodesFailCheck
         && !truth.hasTerminationNotice(availableNode)
