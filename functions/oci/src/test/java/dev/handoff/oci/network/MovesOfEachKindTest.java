@@ -9,6 +9,7 @@ import dev.handoff.controller.port.Addresses.Located;
 import dev.handoff.controller.port.Addresses.Moved;
 import dev.handoff.controller.port.Addresses.Place;
 import dev.handoff.controller.port.Samples;
+import dev.handoff.dispatch.preflight.InspectionReport;
 import dev.handoff.dispatch.preflight.NetworkFinding;
 import dev.handoff.events.spec.Address;
 import dev.handoff.events.spec.ClusterSpec;
@@ -107,6 +108,10 @@ class MovesOfEachKindTest {
       }
       new DryRunUpdates(clients.virtualNetwork(), clients.compute(), new PausesOnly())
           .checkPermissions(spec);
+      var checks =
+          new InspectionReport(
+              new OciInspection(clients::virtualNetwork, new PausesOnly()).inspect(spec));
+      assertEquals(List.of(), checks.describeFailedReads());
       assertEquals(accepted(all), cloud.release(spec, all, () -> true));
       assertAllAt(new Place.Nowhere(), cloud.locate(spec, all));
     }
