@@ -119,7 +119,7 @@ final class Health {
     }
   }
 
-  /** Records that the service has come up, whoever started it. */
+  /** Records when the service started, also if the beacon did not start it. */
   void recordStart(long atNanos) {
     startedAtNanos = atNanos;
   }
