@@ -135,6 +135,58 @@ public sealed interface ClusterEvent {
     }
   }
 
+  /**
+   * The controller has fenced a node by powering it off.
+   *
+   * @param instance the id of the node's instance, or null if the spec gives none
+   * @param group the group that the node had to release
+   * @param reason why the node was powered off, as a clause such as "it could not stop web"
+   * @param terminated whether the node was a pool's member, which is terminated instead of stopped
+   * @param unconfirmed whether the group stopped waiting before the cloud reported the instance as
+   *     off, so that the call may or may not have taken effect
+   */
+  record NodePoweredOff(
+      String node,
+      @Nullable String instance,
+      String group,
+      String reason,
+      @OmittedIfFalse boolean terminated,
+      @OmittedIfFalse boolean unconfirmed)
+      implements ClusterEvent {
+
+    /** Describes what Handoff did and why, such as "Handoff powered a off, because it …". */
+    public String describe() {
+      return describeAction() + ", because " + reason;
+    }
+
+    /** Describes what Handoff did, without the reason. */
+    public String describeAction() {
+      if (unconfirmed) {
+        return "Handoff asked the cloud to "
+            + (terminated ? "terminate " + node : "power " + node + " off");
+      }
+      return terminated ? "Handoff terminated " + node : "Handoff powered " + node + " off";
+    }
+
+    /** Describes how the cluster gets the node back, as a clause. */
+    public String describeRemedy() {
+      if (terminated) {
+        return "its pool launches a new instance";
+      }
+      String start =
+          switch (instance) {
+            case String id when id.startsWith("i-") ->
+                ": aws ec2 start-instances --instance-ids " + id;
+            case String id when id.startsWith("ocid1.") ->
+                ": oci compute instance action --action START --instance-id " + id;
+            case null, default -> "";
+          };
+      return (unconfirmed ? "if it is off, it stays off" : "it stays off")
+          + " until you start it"
+          + start;
+    }
+  }
+
   /** A node reported that it is shutting down. */
   record NodeShutDown(String node) implements ClusterEvent {}
 
@@ -241,6 +293,64 @@ public sealed interface ClusterEvent {
       implements ClusterEvent {
     public OwnerChanged {
       addresses = List.copyOf(addresses);
+    }
+  }
+
+  /**
+   * An outage of a group has ended. The outages and unknown times of one group never overlap.
+   *
+   * @param since the time of the fault, as far as it can be known
+   * @param cause the fault or the request that began the outage, or null if only the reason is
+   *     known
+   * @param reason the group's state when the controller first saw the outage
+   * @param planned whether the outage was requested, and nothing failed during it
+   */
+  record OutageEnded(
+      String group,
+      Instant since,
+      Instant until,
+      @Nullable Cause cause,
+      String reason,
+      boolean planned)
+      implements ClusterEvent {
+
+    public Duration lasted() {
+      return Duration.between(since, until);
+    }
+
+    /** Describes the cause, or gives the reason if the cause is not known. */
+    public String describeCause() {
+      return cause == null ? reason : cause.describe();
+    }
+  }
+
+  /**
+   * A time has ended in which the controller could not tell whether a group was served.
+   *
+   * @param group the group, or null if this applies to all groups
+   */
+  record UnknownTimeEnded(@Nullable String group, Instant since, Instant until, Why why)
+      implements ClusterEvent {
+
+    /** The reason why the controller could not tell. */
+    public enum Why {
+      MAINTENANCE,
+      UNMANAGED,
+      NO_HEARTBEATS,
+      NO_EVALUATIONS;
+
+      public String describe() {
+        return switch (this) {
+          case MAINTENANCE -> "maintenance mode";
+          case UNMANAGED -> "the spec has managed: false";
+          case NO_HEARTBEATS -> "no heartbeats reached the controller";
+          case NO_EVALUATIONS -> "the controller did not run";
+        };
+      }
+    }
+
+    public Duration lasted() {
+      return Duration.between(since, until);
     }
   }
 

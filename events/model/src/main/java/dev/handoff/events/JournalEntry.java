@@ -14,6 +14,9 @@ import org.jspecify.annotations.Nullable;
  *     if there is none
  * @param refused true if the entry is in the journal but the notification topic has rejected its
  *     alert, and null otherwise. It is set only on entries in the outbox
+ * @param previous for an outage or an unknown time, the cluster's previous entry of either kind. A
+ *     reader follows these links to learn whether entries have expired. It is null for the first
+ *     such entry, and for all other events
  */
 public record JournalEntry(
     String cluster,
@@ -21,14 +24,18 @@ public record JournalEntry(
     Instant at,
     ClusterEvent details,
     @Nullable Incident incident,
-    @Nullable Boolean refused) {
+    @Nullable Boolean refused,
+    @Nullable Link previous) {
+
+  /** A reference to another entry of the same cluster. */
+  public record Link(long number, Instant at) {}
 
   private static final int ID_TIMESTAMP_RADIX = 36;
 
   /** Returns an entry that belongs to no incident, and whose alert has not been refused. */
   public static JournalEntry withoutIncident(
       String cluster, long number, Instant at, ClusterEvent details) {
-    return new JournalEntry(cluster, number, at, details, null, null);
+    return new JournalEntry(cluster, number, at, details, null, null, null);
   }
 
   public boolean isRefused() {
@@ -36,12 +43,21 @@ public record JournalEntry(
   }
 
   public JournalEntry withRefusal() {
-    return new JournalEntry(cluster, number, at, details, incident, true);
+    return new JournalEntry(cluster, number, at, details, incident, true, previous);
   }
 
   /** Returns a copy that belongs to an incident. */
   public JournalEntry withIncident(@Nullable Incident newIncident) {
-    return new JournalEntry(cluster, number, at, details, newIncident, refused);
+    return new JournalEntry(cluster, number, at, details, newIncident, refused, previous);
+  }
+
+  public JournalEntry withPrevious(@Nullable Link link) {
+    return new JournalEntry(cluster, number, at, details, incident, refused, link);
+  }
+
+  /** Returns the link by which a later entry refers to this one. */
+  public Link link() {
+    return new Link(number, at);
   }
 
   /** Returns the stable id of the entry and of its alert. */

@@ -230,6 +230,9 @@ record DashboardTimeline(Instant from, Instant to, List<Lane> lanes) {
         case ClusterEvent.RetryBegun event -> groupLane(event.group()).addEventMarker(entry, text);
         case ClusterEvent.ConstraintExpiring event ->
             groupLane(event.group()).addEventMarker(entry, text);
+        case ClusterEvent.OutageEnded _, ClusterEvent.UnknownTimeEnded _ -> {}
+        case ClusterEvent.NodePoweredOff event ->
+            nodeLane(event.node()).addEventMarker(entry, text);
         case ClusterEvent.NodeReturned event ->
             nodeLane(event.node()).startSpan(at, SpanKind.ONLINE, null, "online", null);
         case ClusterEvent.NodeUnreachable event -> {

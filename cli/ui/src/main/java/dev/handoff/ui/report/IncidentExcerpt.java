@@ -102,6 +102,9 @@ record IncidentExcerpt(List<JournalEntry> entries) {
       case ClusterEvent.WarningCleared details -> details.warning().group();
       case ClusterEvent.ConstraintExpiring details -> details.group();
       case ClusterEvent.RetryBegun details -> details.group();
+      case ClusterEvent.NodePoweredOff details -> details.group();
+      case ClusterEvent.OutageEnded details -> details.group();
+      case ClusterEvent.UnknownTimeEnded details -> details.group();
       case ClusterEvent.HandoverBegun details -> details.group();
       case ClusterEvent.OwnerChanged details -> details.group();
       case ClusterEvent.GroupStopped details -> details.group();

@@ -63,8 +63,11 @@ public final class HistoryText {
           ClusterEvent.FallbackBegun _,
           ClusterEvent.StartFailed _,
           ClusterEvent.RetryBegun _,
+          ClusterEvent.NodePoweredOff _,
           ClusterEvent.ConstraintExpiring _ ->
           Mark.WARNING;
+      case ClusterEvent.OutageEnded details -> details.planned() ? Mark.NONE : Mark.WARNING;
+      case ClusterEvent.UnknownTimeEnded _ -> Mark.NONE;
       case ClusterEvent.GroupStopped details ->
           details.cause().isRequestedStop() ? Mark.NONE : Mark.BROKEN;
       case ClusterEvent.GroupPartiallyActive _,

@@ -41,6 +41,20 @@ public final class JournalMessages {
           event.node()
               + " is unreachable: no heartbeat for "
               + TimeText.formatDuration(event.unreachableFor());
+      case ClusterEvent.NodePoweredOff event -> event.describe() + "; " + event.describeRemedy();
+      case ClusterEvent.OutageEnded event ->
+          "%s was down for %s (%s outage: %s)"
+              .formatted(
+                  event.group(),
+                  TimeText.formatDuration(event.lasted()),
+                  event.planned() ? "planned" : "unplanned",
+                  event.describeCause());
+      case ClusterEvent.UnknownTimeEnded event ->
+          "for %s, it was not known whether %s served (%s)"
+              .formatted(
+                  TimeText.formatDuration(event.lasted()),
+                  event.group() == null ? "the groups were" : event.group() + " was",
+                  event.why().describe());
       case ClusterEvent.ProbeChanged event ->
           event.describe() + (event.before() == null ? "" : " (was " + event.before() + ")");
       case ClusterEvent.PrimaryChanged event -> event.describe();

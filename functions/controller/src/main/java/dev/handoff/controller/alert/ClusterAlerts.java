@@ -36,6 +36,17 @@ final class ClusterAlerts {
         .withGroupAndNode(null, event.node());
   }
 
+  static AlertContent forNodePoweredOff(ClusterEvent.NodePoweredOff event) {
+    String confirmation = event.unconfirmed() ? " The cloud has not confirmed it." : "";
+    return AlertContent.of(
+            Severity.WARNING,
+            event.describeAction(),
+            "%s, so that %s cannot run twice.%s"
+                .formatted(event.describeAction(), event.group(), confirmation))
+        .withGroupAndNode(null, event.node())
+        .withWhy(List.of(event.reason(), event.describeRemedy()));
+  }
+
   /**
    * Returns the alert for a node that is reachable again, or null if the node was not reported as
    * unreachable before.

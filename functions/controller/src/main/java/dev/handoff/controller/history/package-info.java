@@ -1,7 +1,7 @@
 /**
- * Reconstructs past handovers from a cluster's journal (its event history).
+ * Reconstructs past handovers and outages from a cluster's journal (its event history).
  *
- * <p>Start reading at {@code HandoverFinder}.
+ * <p>Start reading at {@code HandoverFinder} or {@code Interruptions}.
  */
 @NullMarked
 package dev.handoff.controller.history;

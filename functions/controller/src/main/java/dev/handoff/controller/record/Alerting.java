@@ -2,9 +2,11 @@ package dev.handoff.controller.record;
 
 import dev.handoff.events.Incident;
 import dev.handoff.events.JournalEntry;
+import dev.handoff.events.spec.SortedCopy;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,6 +30,9 @@ import org.jspecify.annotations.Nullable;
  *     keep to the limit of alerts per second
  * @param journaledUpTo the id of the last entry of the outbox that is known to be in the journal,
  *     or null if there is none. That entry and the ones before it only wait for their alerts
+ * @param availability the current period of each group that has been served, by group name
+ * @param lastInterruption the newest entry of an outage or an unknown time, or null if there is
+ *     none; see {@link JournalEntry#previous}
  */
 @RecordBuilder
 public record Alerting(
@@ -40,7 +45,9 @@ public record Alerting(
     List<Page> pages,
     @Nullable LatestApply latestApply,
     List<Instant> recentSends,
-    @Nullable String journaledUpTo)
+    @Nullable String journaledUpTo,
+    Map<String, Availability> availability,
+    JournalEntry.@Nullable Link lastInterruption)
     implements AlertingBuilder.With {
 
   public Alerting {
@@ -50,6 +57,7 @@ public record Alerting(
     episodes = List.copyOf(episodes);
     pages = List.copyOf(pages);
     recentSends = List.copyOf(recentSends);
+    availability = SortedCopy.of(availability);
   }
 
   Alerting withNextEntryAtLeast(long entryNumber) {

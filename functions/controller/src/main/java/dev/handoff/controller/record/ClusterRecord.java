@@ -127,7 +127,7 @@ public record ClusterRecord(
         null,
         new Alerting(
             nextEntry, outbox, null, List.of(), List.of(), List.of(), List.of(), null, List.of(),
-            null),
+            null, Map.of(), null),
         ObservationCache.NONE);
   }
 
@@ -151,6 +151,11 @@ public record ClusterRecord(
 
   public List<ActiveWarning> warnings() {
     return alerting.warnings();
+  }
+
+  /** Returns a group's current period, or empty if the group has not been seen served yet. */
+  public Optional<Availability> availabilityOf(String group) {
+    return Optional.ofNullable(alerting.availability().get(group));
   }
 
   /** Returns whether the orders were issued by this incarnation of the record. */
@@ -472,8 +477,11 @@ public record ClusterRecord(
 
   /** Returns a copy with a new journal entry, to be committed with the change that it reports. */
   public ClusterRecord withEvent(Instant now, ClusterEvent event) {
+    boolean isInterruption =
+        event instanceof ClusterEvent.OutageEnded || event instanceof ClusterEvent.UnknownTimeEnded;
     JournalEntry entry =
-        JournalEntry.withoutIncident(spec.cluster(), alerting.nextEntry(), now, event);
+        JournalEntry.withoutIncident(spec.cluster(), alerting.nextEntry(), now, event)
+            .withPrevious(isInterruption ? alerting.lastInterruption() : null);
     Incidents.Assigned assigned = Incidents.assignToIncident(this, entry);
     List<JournalEntry> extendedOutbox = new ArrayList<>(outbox());
     extendedOutbox.add(assigned.entry());
@@ -489,7 +497,9 @@ public record ClusterRecord(
             alerting.pages(),
             apply == null ? alerting.latestApply() : apply,
             alerting.recentSends(),
-            alerting.journaledUpTo()));
+            alerting.journaledUpTo(),
+            alerting.availability(),
+            isInterruption ? entry.link() : alerting.lastInterruption()));
   }
 
   /** Returns the open incident with this subject; see {@link Incidents}. */

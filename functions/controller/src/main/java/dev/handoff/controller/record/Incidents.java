@@ -160,6 +160,9 @@ public final class Incidents {
               isGroupStillDown(record, h.group()) ? Action.CONTINUE : Action.CLOSE);
       case ClusterEvent.NodeUnreachable h ->
           createIncidentUpdate(new IncidentSubject.Node(h.node()), Action.OPEN);
+      case ClusterEvent.NodePoweredOff h ->
+          createIncidentUpdate(
+              new IncidentSubject.Node(h.node()), h.unconfirmed() ? Action.CONTINUE : Action.OPEN);
       case ClusterEvent.MemberChanged h ->
           h.change() == ClusterEvent.MemberChanged.Change.REMOVED
               ? createIncidentUpdate(new IncidentSubject.Node(h.node()), Action.CLOSE)
@@ -184,6 +187,8 @@ public final class Incidents {
           ClusterEvent.ClusterDestroyed _,
           ClusterEvent.ProbeChanged _,
           ClusterEvent.RetryBegun _,
+          ClusterEvent.OutageEnded _,
+          ClusterEvent.UnknownTimeEnded _,
           ClusterEvent.PrimaryChanged _,
           ClusterEvent.NodeShutDown _ ->
           Optional.empty();

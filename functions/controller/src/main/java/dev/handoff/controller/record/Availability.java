@@ -1,0 +1,68 @@
+package dev.handoff.controller.record;
+
+import dev.handoff.events.Cause;
+import dev.handoff.events.ClusterEvent;
+import dev.handoff.events.ClusterEvent.UnknownTimeEnded.Why;
+import dev.handoff.events.json.OmittedIfFalse;
+import io.soabase.recordbuilder.core.RecordBuilder;
+import java.time.Instant;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The current period of a group: it is served, it is down, or the controller cannot tell. Earlier
+ * periods in which it was not served are in the journal. No decision reads this.
+ *
+ * @param recordedSince when the controller began to record the group's outages
+ * @param since when the current period began
+ * @param down the open outage, or null if there is none
+ * @param unknown why the controller cannot tell whether the group is served, or null if it can
+ */
+public record Availability(
+    Instant recordedSince, Instant since, @Nullable Down down, @Nullable Why unknown) {
+
+  /**
+   * The details of an open outage. The first three are those of {@link ClusterEvent.OutageEnded}.
+   *
+   * @param stopped whether operators have stopped the group during this outage
+   * @param unheardSince the time of the owner's last heartbeat, if no node has been able to tell
+   *     what became of the owner; otherwise null
+   */
+  @RecordBuilder
+  public record Down(
+      @Nullable Cause cause,
+      String reason,
+      @OmittedIfFalse boolean planned,
+      @OmittedIfFalse boolean stopped,
+      @Nullable Instant unheardSince)
+      implements AvailabilityDownBuilder.With {}
+
+  /** Returns the state of a group whose record begins with its being served. */
+  public static Availability beginningAt(Instant now) {
+    return new Availability(now, now, null, null);
+  }
+
+  public boolean isServed() {
+    return down == null && unknown == null;
+  }
+
+  public Availability withService(Instant start) {
+    return new Availability(recordedSince, start, null, null);
+  }
+
+  public Availability withOutage(Instant start, Down outage) {
+    return new Availability(recordedSince, start, outage, null);
+  }
+
+  public Availability withUnknownTime(Instant start, Why why) {
+    return new Availability(recordedSince, start, null, why);
+  }
+
+  /** Returns the event for the end of the current period, or null if the group is served. */
+  public @Nullable ClusterEvent toEvent(String group, Instant until) {
+    if (down != null) {
+      return new ClusterEvent.OutageEnded(
+          group, since, until, down.cause(), down.reason(), down.planned());
+    }
+    return unknown == null ? null : new ClusterEvent.UnknownTimeEnded(group, since, until, unknown);
+  }
+}
