@@ -7,6 +7,7 @@ import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.controller.record.RuntimeConstraint.Kind;
 import dev.handoff.controller.serving.ServiceStatus;
 import dev.handoff.controller.serving.Serving;
+import dev.handoff.controller.serving.Takeovers;
 import dev.handoff.controller.warning.OpenAlert;
 import dev.handoff.events.DeletionPolicy;
 import dev.handoff.events.Hold;
@@ -22,6 +23,7 @@ import dev.handoff.events.text.Kebab;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -235,7 +237,12 @@ public record ClusterView(
           despiteStop,
           unready,
           new ServiceStatus(
-              availability.state(), availability.node(), null, null, availability.outage()),
+              availability.state(),
+              availability.node(),
+              null,
+              null,
+              availability.outage(),
+              availability.probablyDown()),
           hold);
     }
   }
@@ -318,7 +325,22 @@ public record ClusterView(
    * @param undo the command that removes the constraint
    */
   public record ConstraintView(
-      String group, String node, Kind kind, @Nullable Instant until, String undo) {}
+      String group, String node, Kind kind, @Nullable Instant until, String undo) {
+
+    /** Describes the constraint's effect, as a phrase that follows the group's name. */
+    public String describe() {
+      return switch (kind) {
+        case PREFER -> "prefers " + node + " since a move";
+        case MOVE -> "asked to move to " + node;
+        case AWAY, AT_RISK, DRAIN -> "asked to leave " + node;
+        case BAN -> "BANNED from " + node;
+        case ADDRESS_REFUSED -> "the cloud refused to move it to " + node;
+        case OUTSIDE_CHECK_FAILED -> "its outside-check failed on " + node;
+        case START_FAILED -> "failed to start or take over on " + node;
+        case PINNED -> node + " still serves it, because its move has failed";
+      };
+    }
+  }
 
   /**
    * Builds the view from the cluster's record, the heartbeats and the address locations.
@@ -357,6 +379,11 @@ public record ClusterView(
         incidents,
         warnings,
         maintenanceUntil);
+  }
+
+  /** Returns why no group fails over, even if it has a backup, or empty if groups can. */
+  public Optional<String> describeFailoverSuspension() {
+    return Takeovers.describeSuspension(maintenance, hold != null);
   }
 
   /** Returns whether each group is served, by name. */

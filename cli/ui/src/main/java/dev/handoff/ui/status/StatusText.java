@@ -265,19 +265,25 @@ public final class StatusText {
       return List.of();
     }
     List<Row> backupRows = new ArrayList<>();
-
+    Optional<String> suspension = view.describeFailoverSuspension();
     if (group.backups().isEmpty()) {
       String none = group.ineligible().isEmpty() ? "none: there is no other node" : "none";
       backupRows.add(
           buildLabeledRow(group.lacksBackup() ? Mark.WARNING : Mark.NONE, "  backup", none));
-    } else if (!group.switchoverCandidates().isEmpty()) {
-      String names = String.join(", ", group.switchoverCandidates());
-      backupRows.add(buildLabeledRow(Mark.HEALTHY, "  backup", names + " can take over"));
+    } else if (suspension.isPresent()) {
+      String names = String.join(", ", group.backups());
+      backupRows.add(
+          buildLabeledRow(Mark.WARNING, "  backup", names + ", but not while " + suspension.get()));
+    } else {
+      if (!group.switchoverCandidates().isEmpty()) {
+        String names = String.join(", ", group.switchoverCandidates());
+        backupRows.add(buildLabeledRow(Mark.HEALTHY, "  backup", names + " can take over"));
+      }
+      group
+          .lastResort()
+          .values()
+          .forEach(sentence -> backupRows.add(buildLabeledRow(Mark.HEALTHY, "  backup", sentence)));
     }
-    group
-        .lastResort()
-        .values()
-        .forEach(sentence -> backupRows.add(buildLabeledRow(Mark.HEALTHY, "  backup", sentence)));
     group
         .ineligible()
         .forEach(ineligible ->
@@ -376,17 +382,6 @@ public final class StatusText {
    * remaining time and the command that removes it.
    */
   private Row buildRuntimeConstraintRow(ConstraintView constraint) {
-    String description =
-        switch (constraint.kind()) {
-          case PREFER -> "prefers " + constraint.node() + " since a move";
-          case MOVE -> "asked to move to " + constraint.node();
-          case AWAY, AT_RISK, DRAIN -> "asked to leave " + constraint.node();
-          case BAN -> "BANNED from " + constraint.node();
-          case ADDRESS_REFUSED -> "the cloud refused to move it to " + constraint.node();
-          case OUTSIDE_CHECK_FAILED -> "its outside-check failed on " + constraint.node();
-          case START_FAILED -> "failed to start or take over on " + constraint.node();
-          case PINNED -> constraint.node() + " still serves it, because its move has failed";
-        };
     Instant until = constraint.until();
     String end = until == null ? "no end" : formatRemainingTime(view.at(), until) + " left";
     boolean isWarning = constraint.kind() == Kind.BAN || constraint.kind().isFailure();
@@ -398,6 +393,6 @@ public final class StatusText {
               : "; Handoff asks the cloud each minute";
     }
     return buildLabeledRow(
-        isWarning ? Mark.WARNING : Mark.NONE, constraint.group(), description + suffix);
+        isWarning ? Mark.WARNING : Mark.NONE, constraint.group(), constraint.describe() + suffix);
   }
 }

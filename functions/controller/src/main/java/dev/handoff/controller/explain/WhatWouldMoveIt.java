@@ -7,6 +7,7 @@ import dev.handoff.controller.selection.Moves;
 import dev.handoff.controller.selection.PlacementPreview;
 import dev.handoff.controller.selection.Retries;
 import dev.handoff.controller.serving.Takeover;
+import dev.handoff.controller.serving.Takeovers;
 import dev.handoff.events.Hold;
 import dev.handoff.events.spec.GroupSpec;
 import dev.handoff.events.spec.Score;
@@ -49,6 +50,12 @@ final class WhatWouldMoveIt {
   }
 
   List<String> describeMoveTriggers(Instant now) {
+    Optional<String> suspension =
+        Takeovers.describeSuspension(
+            preview.record().maintenance(), preview.record().hold() != null);
+    if (suspension.isPresent()) {
+      return List.of("nothing while " + suspension.get());
+    }
     List<String> lines = new ArrayList<>();
     Optional<Retries.Attempt> attempt = preview.retriesOf(group).findNextAttempt();
     if (attempt.isPresent()) {
@@ -115,7 +122,7 @@ final class WhatWouldMoveIt {
     }
     if (others.isEmpty()) {
       // Say "cannot move" only if the group is already on its only eligible node. The group may
-      // still have to move there, for example if its owner has died during maintenance.
+      // still have to move there.
       return List.of(
           node.equals(preview.record().group(group.name()).owner())
               ? "it cannot move at present: no other node may run it"

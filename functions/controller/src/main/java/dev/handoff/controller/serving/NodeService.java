@@ -3,6 +3,7 @@ package dev.handoff.controller.serving;
 import dev.handoff.controller.eligibility.Eligibility;
 import dev.handoff.controller.record.Assignment;
 import dev.handoff.controller.record.ClusterRecord;
+import dev.handoff.controller.record.NodeRecord;
 import dev.handoff.controller.record.RequiredResources;
 import dev.handoff.controller.serving.ServiceStatus.Outage;
 import dev.handoff.events.Beat;
@@ -142,7 +143,17 @@ record NodeService(
             && !record.node(node()).hasSeen(beat);
     return ServiceStatus.unknown(
             node(), silence + (clockMayBeBehind ? ", or its clock is behind" : outlook))
-        .withSince(lastHeardAt);
+        .withSince(lastHeardAt)
+        .withProbablyDown(!clockMayBeBehind && isProbablyLost());
+  }
+
+  /**
+   * Returns whether the node is unreachable, or no node is left that could report it. In the second
+   * case, the controller notices nothing until its next scheduled run.
+   */
+  private boolean isProbablyLost() {
+    return record.node(node()).presence() == NodeRecord.Presence.UNREACHABLE
+        || !peers.hasAnyRecentHeartbeat();
   }
 
   private ServiceStatus statusOfService(Service service) {

@@ -13,7 +13,7 @@ import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
 
-/** Answers questions about a node by using the peer link reports in the other nodes' heartbeats. */
+/** Answers questions about a node by using the other nodes' heartbeats and their link reports. */
 record PeerReports(ClusterRecord record, Map<String, NodeReading> readings, Instant now) {
 
   /**
@@ -25,11 +25,23 @@ record PeerReports(ClusterRecord record, Map<String, NodeReading> readings, Inst
         .map(NodeSpec::name)
         .filter(peer ->
             readings.get(peer) instanceof NodeReading.Heard(Beat beat, _)
-                && !beat.leaving()
                 && beat.link() != null
                 && beat.link().state(node) == LinkReport.State.FAILSAFE
-                && !BeatAge.of(beat, record.node(peer), record.beatTimingOf(peer), now).overdue())
+                && isRecent(peer, beat))
         .findFirst();
+  }
+
+  /** Returns whether any node that is not shutting down has sent a heartbeat recently. */
+  boolean hasAnyRecentHeartbeat() {
+    return record.spec().nodes().stream()
+        .map(NodeSpec::name)
+        .anyMatch(node ->
+            readings.get(node) instanceof NodeReading.Heard(Beat beat, _) && isRecent(node, beat));
+  }
+
+  private boolean isRecent(String node, Beat beat) {
+    return !beat.leaving()
+        && !BeatAge.of(beat, record.node(node), record.beatTimingOf(node), now).overdue();
   }
 
   /**

@@ -1,5 +1,6 @@
 package dev.handoff.controller.serving;
 
+import dev.handoff.events.json.OmittedIfFalse;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
@@ -13,13 +14,16 @@ import org.jspecify.annotations.Nullable;
  *     group
  * @param outage whether the outage is intended, transient or lasting, or null if a node or a NAT
  *     gateway serves the clients
+ * @param probablyDown whether the state is unknown because the node has stopped sending heartbeats,
+ *     and either the controller has confirmed that, or no other node sends any
  */
 public record ServiceStatus(
     State state,
     @Nullable String node,
     @Nullable Instant since,
     @Nullable String reason,
-    @Nullable Outage outage) {
+    @Nullable Outage outage,
+    @OmittedIfFalse boolean probablyDown) {
 
   /** The possible answers to whether a group is served, ordered from best to worst. */
   public enum State {
@@ -43,28 +47,32 @@ public record ServiceStatus(
   }
 
   public static ServiceStatus served(String node) {
-    return new ServiceStatus(State.SERVED, node, null, null, null);
+    return new ServiceStatus(State.SERVED, node, null, null, null, false);
   }
 
   public static ServiceStatus notServed(@Nullable String node, String reason) {
-    return new ServiceStatus(State.NOT_SERVED, node, null, reason, Outage.LASTING);
+    return new ServiceStatus(State.NOT_SERVED, node, null, reason, Outage.LASTING, false);
   }
 
   public static ServiceStatus unknown(@Nullable String node, String reason) {
-    return new ServiceStatus(State.UNKNOWN, node, null, reason, Outage.LASTING);
+    return new ServiceStatus(State.UNKNOWN, node, null, reason, Outage.LASTING, false);
   }
 
   /** Returns the status of a group whose route points to its fallback NAT gateway. */
   public static ServiceStatus fallback(String reason) {
-    return new ServiceStatus(State.FALLBACK, null, null, reason, null);
+    return new ServiceStatus(State.FALLBACK, null, null, reason, null, false);
   }
 
   public ServiceStatus withOutage(Outage kind) {
-    return new ServiceStatus(state, node, since, reason, kind);
+    return new ServiceStatus(state, node, since, reason, kind, probablyDown);
   }
 
   ServiceStatus withSince(@Nullable Instant start) {
-    return new ServiceStatus(state, node, start, reason, outage);
+    return new ServiceStatus(state, node, start, reason, outage, probablyDown);
+  }
+
+  ServiceStatus withProbablyDown(boolean isProbablyDown) {
+    return new ServiceStatus(state, node, since, reason, outage, isProbablyDown);
   }
 
   /**
@@ -97,7 +105,10 @@ public record ServiceStatus(
     return switch (state) {
       case SERVED -> group + " is served by " + node;
       case FALLBACK -> group + " is served by the NAT gateway: " + reason;
-      case UNKNOWN -> "It is not known whether " + group + " is served: " + reason;
+      case UNKNOWN ->
+          probablyDown
+              ? group + " is probably DOWN: " + node + " has stopped sending heartbeats"
+              : "It is not known whether " + group + " is served: " + reason;
       case NOT_SERVED -> group + " is not served: " + reason;
     };
   }
