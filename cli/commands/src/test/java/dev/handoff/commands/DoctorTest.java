@@ -130,7 +130,7 @@ final class DoctorTest {
     ClusterRecord shop = Operations.create(Samples.spec("shop", 2), 1, now, null);
     world.addCluster(
         shop.withAlerting(
-            shop.alerting().withPages(List.of(new Page(down, now, now, null, null)))));
+            shop.alerting().withPages(List.of(new Page(down, now, now, null, null, null)))));
     meanwhile(this::bothBeat);
 
     world.handoff("doctor");

@@ -154,9 +154,9 @@ public sealed interface ClusterEvent {
       @OmittedIfFalse boolean unconfirmed)
       implements ClusterEvent {
 
-    /** Describes what Handoff did and why, such as "Handoff powered a off, because it …". */
+    /** Describes what Handoff did, why, and how the cluster gets the node back. */
     public String describe() {
-      return describeAction() + ", because " + reason;
+      return describeAction() + ", because " + reason + "; " + describeRemedy();
     }
 
     /** Describes what Handoff did, without the reason. */
@@ -279,6 +279,8 @@ public sealed interface ClusterEvent {
    * @param detect the time from the failure to the decision, as far as it can be known
    * @param move the time from the decision until the cloud showed every address at the new owner
    * @param serve the time from the decision until the new owner's services ran
+   * @param downSince the start of the unplanned outage that the handover has ended, or null if
+   *     there was none; see {@link OutageEnded}
    */
   record OwnerChanged(
       String group,
@@ -289,7 +291,8 @@ public sealed interface ClusterEvent {
       List<String> addresses,
       Duration detect,
       Duration move,
-      Duration serve)
+      Duration serve,
+      @Nullable Instant downSince)
       implements ClusterEvent {
     public OwnerChanged {
       addresses = List.copyOf(addresses);
@@ -471,9 +474,14 @@ public sealed interface ClusterEvent {
    *     was kept open to confirm that the recovery was stable
    * @param closedBecause the reason why a critical alert is closed without a recovery, such as "the
    *     spec stops the group", or null if the problem is resolved
+   * @param downtime the outages that ended while a {@code group-down} page was open, or null if
+   *     there were none
    */
   record WarningCleared(
-      Warning warning, @Nullable Instant recoveredAt, @Nullable String closedBecause)
+      Warning warning,
+      @Nullable Instant recoveredAt,
+      @Nullable String closedBecause,
+      @Nullable Downtime downtime)
       implements ClusterEvent {}
 
   /**

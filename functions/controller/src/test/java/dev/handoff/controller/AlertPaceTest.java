@@ -22,7 +22,8 @@ class AlertPaceTest {
 
   private static final Warning DOWN = Warning.of(WarningKind.GROUP_DOWN, "web", null, null, "");
   private static final ClusterEvent PAGE = new ClusterEvent.WarningRaised(DOWN, Duration.ZERO);
-  private static final ClusterEvent ALL_CLEAR = new ClusterEvent.WarningCleared(DOWN, null, null);
+  private static final ClusterEvent ALL_CLEAR =
+      new ClusterEvent.WarningCleared(DOWN, null, null, null);
   private static final ClusterEvent MAIL =
       new ClusterEvent.ResourceKilled("httpd", "node-b", "it was slow", false);
 

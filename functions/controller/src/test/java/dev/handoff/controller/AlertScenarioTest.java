@@ -42,7 +42,9 @@ class AlertScenarioTest {
           "node-shut-down",
           "probe-changed",
           "primary-changed",
-          "retry-begun");
+          "retry-begun",
+          "outage-ended",
+          "unknown-time-ended");
 
   private static final Map<AlertScenario, List<Alert>> PLAYED = new ConcurrentHashMap<>();
 

@@ -136,7 +136,7 @@ final class DashboardScriptsTest {
     var attributes = Map.of("pool", "edge", "zone", "1a", "ip", "10.0.1.17");
     var member = new MemberView(state, detail);
     return new NodeView(
-        name, NodeState.ONLINE, false, attributes, Map.of(), null, null, member, null);
+        name, NodeState.ONLINE, false, attributes, Map.of(), null, null, member, null, null);
   }
 
   private String colorOf(String node) {

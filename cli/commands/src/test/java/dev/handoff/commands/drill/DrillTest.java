@@ -229,7 +229,8 @@ class DrillTest {
                 List.of(),
                 Duration.ZERO,
                 Duration.ofMillis(400),
-                Duration.ofMillis(800)));
+                Duration.ofMillis(800),
+                null));
       }
       return "done";
     }
@@ -271,8 +272,8 @@ class DrillTest {
           null,
           List.of(
               new NodeView(
-                  "a", NodeState.ONLINE, false, Map.of(), Map.of(), null, null, null, null),
-              new NodeView("b", second, false, Map.of(), Map.of(), null, null, null, null)),
+                  "a", NodeState.ONLINE, false, Map.of(), Map.of(), null, null, null, null, null),
+              new NodeView("b", second, false, Map.of(), Map.of(), null, null, null, null, null)),
           List.of(group),
           calm.addresses(),
           List.of(),

@@ -40,7 +40,8 @@ final class JsonReporterTest {
                 List.of("eipalloc-1"),
                 Duration.ofMillis(12),
                 Duration.ofMillis(34),
-                Duration.ofMillis(56)),
+                Duration.ofMillis(56),
+                null),
             """
             "event":"owner-changed","group":"front","from":"a","to":"b","epoch":3,\
             "cause":"httpd failed 2 of 2","detect-ms":12,"move-ms":34,"serve-ms":56\

@@ -3,6 +3,7 @@ package dev.handoff.ui.status;
 import dev.handoff.controller.record.RuntimeConstraint;
 import dev.handoff.controller.serving.ServiceStatus;
 import dev.handoff.controller.serving.Takeover;
+import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.Warning;
 import dev.handoff.events.WarningKind;
 import dev.handoff.events.text.Kebab;
@@ -202,6 +203,10 @@ public record ClusterHealth(Level level, List<Problem> problems) {
   }
 
   private static Optional<Problem> findNodeProblem(NodeView node) {
+    if (node.poweredOff() instanceof ClusterEvent.NodePoweredOff off) {
+      String kind = Kebab.of(ProblemKind.NODE_UNREACHABLE);
+      return Optional.of(new Problem(Level.DEGRADED, kind, null, node.name(), off.describe()));
+    }
     return switch (node.presence()) {
       case ONLINE ->
           node.standby()

@@ -9,6 +9,7 @@ import dev.handoff.controller.serving.ServiceStatus;
 import dev.handoff.controller.serving.Serving;
 import dev.handoff.controller.serving.Takeovers;
 import dev.handoff.controller.warning.OpenAlert;
+import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.DeletionPolicy;
 import dev.handoff.events.Hold;
 import dev.handoff.events.IncidentSubject;
@@ -133,6 +134,8 @@ public record ClusterView(
    *     has replaced another node
    * @param oldBeacon the version of the node's beacon, or null unless it is older than the
    *     controller's version
+   * @param poweredOff the power-off by Handoff that the node has not returned from, or null if
+   *     there is none
    */
   public record NodeView(
       String name,
@@ -143,7 +146,8 @@ public record ClusterView(
       @Nullable Instant lastHeard,
       @Nullable Map<String, LinkReport.State> link,
       @Nullable MemberView member,
-      @Nullable String oldBeacon) {
+      @Nullable String oldBeacon,
+      ClusterEvent.@Nullable NodePoweredOff poweredOff) {
     public NodeView {
       attributes = SortedCopy.of(attributes);
       follows = SortedCopy.of(follows);

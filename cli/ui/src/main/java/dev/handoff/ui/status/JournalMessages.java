@@ -41,7 +41,7 @@ public final class JournalMessages {
           event.node()
               + " is unreachable: no heartbeat for "
               + TimeText.formatDuration(event.unreachableFor());
-      case ClusterEvent.NodePoweredOff event -> event.describe() + "; " + event.describeRemedy();
+      case ClusterEvent.NodePoweredOff event -> event.describe();
       case ClusterEvent.OutageEnded event ->
           "%s was down for %s (%s outage: %s)"
               .formatted(
@@ -173,7 +173,7 @@ public final class JournalMessages {
             event.to(),
             addresses,
             TimeText.formatDuration(timing.total()),
-            event.cause().isFailure() ? "fault" : "decision");
+            event.cause().isFailure() || event.downSince() != null ? "fault" : "decision");
   }
 
   private static String formatDetailSuffix(@Nullable String detail) {

@@ -169,6 +169,11 @@ public final class StatusText {
           case SHUT_DOWN -> "offline: it was shut down";
           case NEVER_SEEN -> "never seen";
         };
+    if (node.poweredOff() != null && !node.poweredOff().unconfirmed()) {
+      String state = node.poweredOff().terminated() ? "TERMINATED" : "POWERED OFF";
+      return buildLabeledRow(
+          Mark.BROKEN, node.name(), state + " by Handoff" + (node.standby() ? ", standby" : ""));
+    }
     Mark mark =
         switch (node.presence()) {
           case ONLINE -> node.standby() ? Mark.WARNING : Mark.HEALTHY;

@@ -65,7 +65,7 @@ final class DashboardTimelineTest {
         lanes(
                 journal(
                     250, new ClusterEvent.WarningRaised(down, Duration.ofSeconds(50)),
-                    100, new ClusterEvent.WarningCleared(down, NOON.minusSeconds(180), null)))
+                    100, new ClusterEvent.WarningCleared(down, NOON.minusSeconds(180), null, null)))
             .getFirst();
 
     assertEquals(List.of("on", "down", "on"), whats(web));

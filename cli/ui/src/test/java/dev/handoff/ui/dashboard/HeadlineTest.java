@@ -73,7 +73,7 @@ final class HeadlineTest {
   @Test
   void aNodeOnStandbyCountsAsOnline() {
     var standby =
-        new NodeView("b", NodeState.ONLINE, true, Map.of(), Map.of(), null, null, null, null);
+        new NodeView("b", NodeState.ONLINE, true, Map.of(), Map.of(), null, null, null, null, null);
 
     Headline headline =
         Headline.of(

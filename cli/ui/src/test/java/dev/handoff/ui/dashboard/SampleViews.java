@@ -88,7 +88,7 @@ public final class SampleViews {
   }
 
   static NodeView node(String name, NodeState presence) {
-    return new NodeView(name, presence, false, Map.of(), Map.of(), null, null, null, null);
+    return new NodeView(name, presence, false, Map.of(), Map.of(), null, null, null, null, null);
   }
 
   /** Returns the group, running on its owner, with the given fail-count on node a. */
@@ -159,6 +159,7 @@ public final class SampleViews {
         List.of("52.198.1.2"),
         Duration.ofMillis(40),
         Duration.ofMillis(600),
-        Duration.ofMillis(900));
+        Duration.ofMillis(900),
+        null);
   }
 }

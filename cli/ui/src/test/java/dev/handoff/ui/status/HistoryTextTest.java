@@ -78,7 +78,8 @@ final class HistoryTextTest {
         JournalMessages.describe(entry(1, 0, new ClusterEvent.WarningRaised(down, Duration.ZERO))));
     assertEquals(
         "alert cleared: no node serves web",
-        JournalMessages.describe(entry(2, 0, new ClusterEvent.WarningCleared(down, null, null))));
+        JournalMessages.describe(
+            entry(2, 0, new ClusterEvent.WarningCleared(down, null, null, null))));
   }
 
   @Test
@@ -129,7 +130,7 @@ final class HistoryTextTest {
         Stream.of(
                 entry(1, 0, new ClusterEvent.WarningRaised(down, Duration.ZERO)),
                 entry(2, 0, new ClusterEvent.WarningRaised(optional, Duration.ZERO)),
-                entry(3, 0, new ClusterEvent.WarningCleared(down, null, null)),
+                entry(3, 0, new ClusterEvent.WarningCleared(down, null, null, null)),
                 entry(4, 0, new ClusterEvent.Held(null, new Hold.AllUnreachable())))
             .filter(filter::matches)
             .map(entry -> String.valueOf(entry.number()))

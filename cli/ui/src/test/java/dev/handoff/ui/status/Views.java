@@ -222,6 +222,7 @@ public enum Views {
         null,
         null,
         null,
+        null,
         null);
   }
 

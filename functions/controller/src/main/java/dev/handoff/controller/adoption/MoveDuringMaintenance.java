@@ -156,7 +156,8 @@ record MoveDuringMaintenance(
                     addresses,
                     Duration.ZERO,
                     Duration.ZERO,
-                    Duration.ZERO))
+                    Duration.ZERO,
+                    null))
             .withGroup(name, next);
     if (from != null) {
       for (String node : liveness.nodes()) {

@@ -218,6 +218,9 @@ final class ClusterSummary {
     NodeRecord nodeRecord = record.node(node.name());
     List<String> problems = new ArrayList<>();
     switch (nodeRecord.presence()) {
+      case NodeRecord.Presence _
+          when record.findPowerOff(node.name()).filter(off -> !off.unconfirmed()).isPresent() ->
+          problems.add(node.isPoolMember() ? "terminated by Handoff" : "powered off by Handoff");
       case UNREACHABLE -> problems.add("unreachable");
       case SHUT_DOWN -> problems.add("shut down");
       case NEVER_SEEN -> problems.add("never seen");

@@ -159,11 +159,15 @@ final class GroupAlerts {
     Instant lastHealthyAt = decidedAt.minus(changed.detect());
     Incident incident = entry.incident();
     Timeline timeline = new Timeline();
-    if (incident != null && incident.since().isBefore(lastHealthyAt)) {
-      timeline.add(incident.since(), "incident began");
-    }
-    if (changed.cause().isFailure() && changed.detect().isPositive()) {
-      timeline.add(lastHealthyAt, "last known healthy");
+    if (changed.downSince() != null) {
+      timeline.add(changed.downSince(), "outage began");
+    } else {
+      if (incident != null && incident.since().isBefore(lastHealthyAt)) {
+        timeline.add(incident.since(), "incident began");
+      }
+      if (changed.cause().isFailure() && changed.detect().isPositive()) {
+        timeline.add(lastHealthyAt, "fault began");
+      }
     }
     timeline.add(decidedAt, "decided");
     if (!changed.addresses().isEmpty()) {

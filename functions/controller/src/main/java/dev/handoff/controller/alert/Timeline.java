@@ -5,6 +5,7 @@ import dev.handoff.events.text.TimeText;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 
 /**
@@ -19,6 +20,7 @@ final class Timeline {
 
   void add(Instant at, String description) {
     events.add(new Event(at, description));
+    events.sort(Comparator.comparing(Event::at));
   }
 
   List<String> formatLines() {

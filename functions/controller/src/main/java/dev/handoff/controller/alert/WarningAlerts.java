@@ -1,6 +1,7 @@
 package dev.handoff.controller.alert;
 
 import dev.handoff.events.ClusterEvent;
+import dev.handoff.events.Downtime;
 import dev.handoff.events.Severity;
 import dev.handoff.events.Warning;
 import dev.handoff.events.WarningDefinition;
@@ -45,7 +46,25 @@ final class WarningAlerts {
     } else if (event.recoveredAt() != null) {
       text += " It has not returned since " + Phrases.formatDateTime(event.recoveredAt()) + ".";
     }
-    return AlertContent.of(Severity.INFO, subject, text)
-        .withGroupAndNode(warning.group(), warning.node());
+    Downtime downtime = event.downtime();
+    AlertContent content =
+        downtime == null
+            ? AlertContent.of(Severity.INFO, subject, text)
+            : AlertContent.of(
+                    Severity.INFO,
+                    "alert cleared (down for " + TimeText.formatDuration(downtime.total()) + ")",
+                    describeDowntime(downtime) + " " + text)
+                .withShorterSubjects("alert cleared");
+    return content.withGroupAndNode(warning.group(), warning.node());
+  }
+
+  private static String describeDowntime(Downtime downtime) {
+    String total = TimeText.formatDuration(downtime.total());
+    String since = Phrases.formatDateTime(downtime.since());
+    String until = Phrases.formatDateTime(downtime.until());
+    return downtime.outages() == 1
+        ? "The outage lasted %s, from %s to %s.".formatted(total, since, until)
+        : "%d outages lasted %s in all, between %s and %s."
+            .formatted(downtime.outages(), total, since, until);
   }
 }

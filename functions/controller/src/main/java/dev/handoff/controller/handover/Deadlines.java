@@ -5,10 +5,8 @@ import dev.handoff.controller.liveness.Liveness;
 import dev.handoff.controller.record.Assignment;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.controller.record.FormerPlans;
-import dev.handoff.controller.record.LastBeat;
 import dev.handoff.controller.record.Phase;
 import dev.handoff.controller.record.Probation;
-import dev.handoff.events.Beat;
 import dev.handoff.events.spec.BeatSpec;
 import dev.handoff.events.spec.GroupSpec;
 import java.time.Duration;
@@ -90,7 +88,9 @@ public record Deadlines(ClusterRecord record, Duration lateBound, Instant now) {
   public ClusterRecord restartAfterStoreOutage(ClusterLiveness liveness) {
     boolean mayHaveBeenDown =
         liveness.heartbeats().allMatch(beat -> Liveness.hasOldTimestamp(record, beat, now))
-            || liveness.heartbeats().anyMatch(this::isFirstAfterGap);
+            || liveness
+                .heartbeats()
+                .anyMatch(beat -> record.node(beat.node()).isFirstAfterGap(beat));
     return mayHaveBeenDown
         ? new Deadlines(endProbationsOfSelfFencedOwners(liveness), lateBound, now).restartAll()
         : record;
@@ -114,18 +114,5 @@ public record Deadlines(ClusterRecord record, Duration lateBound, Instant now) {
           ? assignment.withProbation(probation.withEnd())
           : assignment;
     });
-  }
-
-  /**
-   * Returns whether the node's heartbeats have failed since the one in the record. A node that only
-   * loses the store's replies thus restarts the deadlines once, and not for as long as that lasts.
-   */
-  private boolean isFirstAfterGap(Beat beat) {
-    LastBeat recorded = record.node(beat.node()).lastBeat();
-    Long firstFailed = beat.beacon().firstFailedBeat();
-    return recorded != null
-        && firstFailed != null
-        && recorded.sequence() <= firstFailed
-        && firstFailed < beat.sequence();
   }
 }

@@ -6,6 +6,7 @@ import dev.handoff.controller.liveness.LivenessVerdict;
 import dev.handoff.controller.port.Fence.Fenced;
 import dev.handoff.controller.record.ActiveWarning;
 import dev.handoff.controller.record.Assignment;
+import dev.handoff.controller.record.Availability;
 import dev.handoff.controller.record.Phase;
 import dev.handoff.controller.record.Phase.Handover;
 import dev.handoff.controller.record.RequiredResources;
@@ -24,6 +25,7 @@ import dev.handoff.events.spec.GroupSpec;
 import dev.handoff.events.spec.Resource;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -259,14 +261,16 @@ public final class Handovers {
       // If the cloud's refusal to power off the node has already been reported, change nothing.
       // Each retry can fail with a different message, such as a new request id, and recording that
       // message would send another alert.
-      case Fenced.Refused _, Fenced.NotYet _ when isRefusalReported ->
+      case Fenced.Refused _, Fenced.NotYet _, Fenced.Withdrawn _ when isRefusalReported ->
           new Step.NoChange(assignment);
       // Put the group on hold and alert the operator if the power-off stays unconfirmed, for
       // example because the node's zone is down. Failing over would be unsafe, because the node may
       // still be running behind a broken network.
-      case Fenced.NotYet _ when isFenceOverdue(context, assignment, node, handover) ->
+      case Fenced.NotYet _, Fenced.Withdrawn _
+          when isFenceOverdue(context, assignment, node, handover) ->
           context.putOnHold(assignment, new Hold.FenceUnconfirmed(node));
-      case Fenced.NotYet _, Fenced.Off _ -> new Step.RequeueAfter(assignment, FENCE_POLL_INTERVAL);
+      case Fenced.NotYet _, Fenced.Withdrawn _, Fenced.Off _ ->
+          new Step.RequeueAfter(assignment, FENCE_POLL_INTERVAL);
       case Fenced.Refused refused ->
           context.putOnHold(assignment, new Hold.FenceRefused(node, refused.detail()));
     };
@@ -432,6 +436,22 @@ public final class Handovers {
       return markSettledOrPartiallyActive(context, assignment.withHold(null));
     }
     Handover handover = phase.handover();
+    // The outage may be older than the handover's own cause, for example if the handover had to
+    // wait for a backup to return. A failed takeover counts from its switchover instead, whose
+    // planned outage may already be in the journal.
+    Instant downSince =
+        context
+            .record()
+            .availabilityOf(context.group().name())
+            .filter(Availability::isInUnplannedOutage)
+            .map(Availability::since)
+            .filter(_ -> !(handover.cause() instanceof Cause.TakeoverFailed))
+            .orElse(null);
+    Duration detect =
+        downSince == null
+            ? handover.detect()
+            : Collections.max(
+                List.of(Duration.ZERO, Duration.between(downSince, handover.begun())));
     ClusterEvent changed =
         new ClusterEvent.OwnerChanged(
             context.group().name(),
@@ -442,9 +462,10 @@ public final class Handovers {
             assignment.addresses(context.group()).stream()
                 .map(context.record()::displayNameOf)
                 .toList(),
-            handover.detect(),
+            detect,
             Duration.between(handover.begun(), phase.moved()),
-            Duration.between(handover.begun(), context.now()));
+            Duration.between(handover.begun(), context.now()),
+            downSince);
     return markSettledOrPartiallyActive(context, assignment.withHold(null))
         .withEarlierEvents(List.of(changed));
   }
@@ -511,9 +532,10 @@ public final class Handovers {
         .map(node ->
             switch (context.fenceResults().get(node)) {
               case null -> new Step.PowerOff(assignment, node);
-              case Fenced.NotYet _ when !paged ->
+              case Fenced.NotYet _, Fenced.Withdrawn _ when !paged ->
                   new Step.RequeueAfter(assignment, FENCE_POLL_INTERVAL);
-              case Fenced.NotYet _, Fenced.Off _, Fenced.Refused _ -> new Step.NoChange(assignment);
+              case Fenced.NotYet _, Fenced.Withdrawn _, Fenced.Off _, Fenced.Refused _ ->
+                  new Step.NoChange(assignment);
             });
   }
 }

@@ -302,7 +302,7 @@ public final class Sequencing {
    * symmetrical order. Those groups must be able to react before the handover continues, because
    * they may have to stop first.
    */
-  static boolean affectsDependentGroups(ClusterSpec spec, String group, Handover handover) {
+  public static boolean affectsDependentGroups(ClusterSpec spec, String group, Handover handover) {
     return interruptsGroup(handover)
         && orderConstraintEdges(spec)
             .anyMatch(edge -> edge.first().name().equals(group) && edge.order().isSymmetrical());

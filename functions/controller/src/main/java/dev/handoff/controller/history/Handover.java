@@ -64,16 +64,23 @@ public record Handover(
 
     /** Returns the durations of a completed handover. */
     public static Timing of(JournalEntry entry, ClusterEvent.OwnerChanged changed) {
+      Instant downSince = changed.downSince();
+      Duration total =
+          downSince == null || downSince.isAfter(entry.at())
+              ? timeWithoutOutage(entry, changed)
+              : Duration.between(downSince, entry.at());
+      return new Timing(changed.detect(), changed.move(), changed.serve(), total);
+    }
+
+    /** Returns the total time of a handover that has ended no recorded outage. */
+    private static Duration timeWithoutOutage(
+        JournalEntry entry, ClusterEvent.OwnerChanged changed) {
       Duration handoverTime =
           changed.cause().isFailure() ? changed.detect().plus(changed.serve()) : changed.serve();
       Incident incident = entry.incident();
       Duration incidentTime =
           incident == null ? Duration.ZERO : Duration.between(incident.since(), entry.at());
-      return new Timing(
-          changed.detect(),
-          changed.move(),
-          changed.serve(),
-          incidentTime.compareTo(handoverTime) > 0 ? incidentTime : handoverTime);
+      return incidentTime.compareTo(handoverTime) > 0 ? incidentTime : handoverTime;
     }
   }
 

@@ -249,7 +249,7 @@ public final class NodeStatusUpdate {
     LastBeat newest =
         before != null && before.matches(beat.boot(), beat.sequence())
             ? before
-            : LastBeat.of(beat.boot(), beat.sequence(), now);
+            : LastBeat.of(beat.boot(), beat.sequence(), now).withSent(beat.sent());
     Map<String, Failures> failures = newBoot ? Map.of() : nodeRecord.failures();
     List<Kill> kills = nodeRecord.kills();
     // Take failures, recoveries and kills only from a heartbeat that is newer than the recorded

@@ -27,6 +27,11 @@ public interface Fence {
      */
     record NotYet(String detail) implements Fenced {}
 
+    /**
+     * No call was made, because the power-off was no longer needed. The caller must check again.
+     */
+    record Withdrawn() implements Fenced {}
+
     /** The cloud refused permanently. */
     record Refused(String detail) implements Fenced {}
   }

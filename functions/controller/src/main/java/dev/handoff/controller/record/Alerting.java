@@ -33,6 +33,8 @@ import org.jspecify.annotations.Nullable;
  * @param availability the current period of each group that has been served, by group name
  * @param lastInterruption the newest entry of an outage or an unknown time, or null if there is
  *     none; see {@link JournalEntry#previous}
+ * @param powerOffs the latest call to power each node off, by node name, until the node is back
+ * @param lastMoves how each group came to its node, by group name, for {@code handoff explain}
  */
 @RecordBuilder
 public record Alerting(
@@ -47,7 +49,9 @@ public record Alerting(
     List<Instant> recentSends,
     @Nullable String journaledUpTo,
     Map<String, Availability> availability,
-    JournalEntry.@Nullable Link lastInterruption)
+    JournalEntry.@Nullable Link lastInterruption,
+    Map<String, PowerOff> powerOffs,
+    Map<String, LastMove> lastMoves)
     implements AlertingBuilder.With {
 
   public Alerting {
@@ -57,6 +61,8 @@ public record Alerting(
     episodes = List.copyOf(episodes);
     pages = List.copyOf(pages);
     recentSends = List.copyOf(recentSends);
+    powerOffs = SortedCopy.of(powerOffs);
+    lastMoves = SortedCopy.of(lastMoves);
     availability = SortedCopy.of(availability);
   }
 

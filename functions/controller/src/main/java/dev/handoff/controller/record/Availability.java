@@ -14,11 +14,17 @@ import org.jspecify.annotations.Nullable;
  *
  * @param recordedSince when the controller began to record the group's outages
  * @param since when the current period began
+ * @param notBefore for an outage, the end of the group's last entry. A later report can date the
+ *     outage's start back as far as this. It is null for other periods
  * @param down the open outage, or null if there is none
  * @param unknown why the controller cannot tell whether the group is served, or null if it can
  */
 public record Availability(
-    Instant recordedSince, Instant since, @Nullable Down down, @Nullable Why unknown) {
+    Instant recordedSince,
+    Instant since,
+    @Nullable Instant notBefore,
+    @Nullable Down down,
+    @Nullable Why unknown) {
 
   /**
    * The details of an open outage. The first three are those of {@link ClusterEvent.OutageEnded}.
@@ -38,23 +44,41 @@ public record Availability(
 
   /** Returns the state of a group whose record begins with its being served. */
   public static Availability beginningAt(Instant now) {
-    return new Availability(now, now, null, null);
+    return new Availability(now, now, null, null, null);
   }
 
   public boolean isServed() {
     return down == null && unknown == null;
   }
 
-  public Availability withService(Instant start) {
-    return new Availability(recordedSince, start, null, null);
+  public boolean isInUnplannedOutage() {
+    return down != null && !down.planned();
   }
 
+  public Availability withService(Instant start) {
+    return new Availability(recordedSince, start, null, null, null);
+  }
+
+  /** Returns the outage that follows this period. */
   public Availability withOutage(Instant start, Down outage) {
-    return new Availability(recordedSince, start, outage, null);
+    return new Availability(recordedSince, start, isServed() ? since : start, outage, null);
+  }
+
+  /** Returns this outage with other details. */
+  public Availability withDown(Down outage) {
+    return new Availability(recordedSince, since, notBefore, outage, null);
+  }
+
+  /** Returns this outage with an earlier start, as far as the previous entry leaves room. */
+  public Availability withStartNoLaterThan(Instant fault) {
+    Instant start = notBefore == null || fault.isBefore(notBefore) ? notBefore : fault;
+    return start != null && start.isBefore(since)
+        ? new Availability(recordedSince, start, notBefore, down, null)
+        : this;
   }
 
   public Availability withUnknownTime(Instant start, Why why) {
-    return new Availability(recordedSince, start, null, why);
+    return new Availability(recordedSince, start, null, null, why);
   }
 
   /** Returns the event for the end of the current period, or null if the group is served. */

@@ -127,7 +127,7 @@ public record ClusterRecord(
         null,
         new Alerting(
             nextEntry, outbox, null, List.of(), List.of(), List.of(), List.of(), null, List.of(),
-            null, Map.of(), null),
+            null, Map.of(), null, Map.of(), Map.of()),
         ObservationCache.NONE);
   }
 
@@ -156,6 +156,17 @@ public record ClusterRecord(
   /** Returns a group's current period, or empty if the group has not been seen served yet. */
   public Optional<Availability> availabilityOf(String group) {
     return Optional.ofNullable(alerting.availability().get(group));
+  }
+
+  /**
+   * Returns the power-off that explains a node's absence, or empty if there is none or the node has
+   * been started again.
+   */
+  public Optional<ClusterEvent.NodePoweredOff> findPowerOff(String node) {
+    return Optional.ofNullable(alerting.powerOffs().get(node))
+        .filter(call -> call.isAboutLastBootOf(node(node)))
+        .map(PowerOff::event)
+        .filter(event -> !event.unconfirmed() || node(node).isKnownToBeGone());
   }
 
   /** Returns whether the orders were issued by this incarnation of the record. */
@@ -499,7 +510,20 @@ public record ClusterRecord(
             alerting.recentSends(),
             alerting.journaledUpTo(),
             alerting.availability(),
-            isInterruption ? entry.link() : alerting.lastInterruption()));
+            isInterruption ? entry.link() : alerting.lastInterruption(),
+            alerting.powerOffs(),
+            lastMovesAfter(event, now)));
+  }
+
+  private Map<String, LastMove> lastMovesAfter(ClusterEvent event, Instant now) {
+    Map<String, LastMove> moves = new TreeMap<>(alerting.lastMoves());
+    moves.keySet().removeIf(group -> spec.group(group).isEmpty());
+    if (event instanceof ClusterEvent.OwnerChanged changed
+        && changed.from() instanceof String from
+        && !from.equals(changed.to())) {
+      moves.put(changed.group(), new LastMove(now, from, changed.to(), changed.cause()));
+    }
+    return moves;
   }
 
   /** Returns the open incident with this subject; see {@link Incidents}. */

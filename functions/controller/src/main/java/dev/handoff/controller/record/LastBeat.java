@@ -13,23 +13,33 @@ import org.jspecify.annotations.Nullable;
  * @param malformedDigest the length and hash of the stored text if it was not a valid heartbeat,
  *     and otherwise null. A malformed heartbeat has the boot id "unknown" and the sequence number
  *     zero
+ * @param sent the heartbeat's own timestamp, or null if it is not known. It only dates an outage
+ *     whose node has since rebooted, and so has overwritten the heartbeat
  */
 public record LastBeat(
-    String boot, long sequence, Instant since, @Nullable String malformedDigest) {
+    String boot,
+    long sequence,
+    Instant since,
+    @Nullable String malformedDigest,
+    @Nullable Instant sent) {
 
   /** Creates the entry for a valid heartbeat. */
   public static LastBeat of(String boot, long sequence, Instant since) {
-    return new LastBeat(boot, sequence, since, null);
+    return new LastBeat(boot, sequence, since, null, null);
   }
 
   /** Creates the entry for a malformed heartbeat. */
   public static LastBeat ofMalformed(String text, Instant since) {
-    return new LastBeat("unknown", 0, since, digestOf(text));
+    return new LastBeat("unknown", 0, since, digestOf(text), null);
+  }
+
+  public LastBeat withSent(Instant time) {
+    return new LastBeat(boot, sequence, since, malformedDigest, time);
   }
 
   /** Returns a copy with a different time at which the heartbeat was first seen. */
   public LastBeat withSince(Instant other) {
-    return new LastBeat(boot, sequence, other, malformedDigest);
+    return new LastBeat(boot, sequence, other, malformedDigest, sent);
   }
 
   /** Returns whether the stored text was not a valid heartbeat. */

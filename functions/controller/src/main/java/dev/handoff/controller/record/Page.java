@@ -1,5 +1,7 @@
 package dev.handoff.controller.record;
 
+import dev.handoff.events.ClusterEvent;
+import dev.handoff.events.Downtime;
 import dev.handoff.events.Warning;
 import dev.handoff.events.WarningKind;
 import java.time.Instant;
@@ -17,13 +19,15 @@ import org.jspecify.annotations.Nullable;
  * @param seemedServedSince the time since which the group has seemed to serve clients although the
  *     page stays open, or otherwise null. Either a failure of its outside check is disputed, or the
  *     page has returned and stays open for longer
+ * @param downtime the group's outages that have ended while the page was open, or null if none has
  */
 public record Page(
     Warning warning,
     Instant since,
     Instant sentAt,
     @Nullable Instant recoveredAt,
-    @Nullable Instant seemedServedSince) {
+    @Nullable Instant seemedServedSince,
+    @Nullable Downtime downtime) {
 
   /** Returns a group's unresolved critical warning of this kind, or empty if there is none. */
   public static Optional<Page> find(ClusterRecord record, WarningKind kind, String group) {
@@ -49,10 +53,16 @@ public record Page(
   }
 
   public Page withRecoveredAt(@Nullable Instant time) {
-    return new Page(warning, since, sentAt, time, seemedServedSince);
+    return new Page(warning, since, sentAt, time, seemedServedSince, downtime);
   }
 
   public Page withSeemedServedSince(@Nullable Instant time) {
-    return new Page(warning, since, sentAt, recoveredAt, time);
+    return new Page(warning, since, sentAt, recoveredAt, time, downtime);
+  }
+
+  /** Returns a copy whose all-clear also reports this outage. */
+  public Page withOutage(ClusterEvent.OutageEnded outage) {
+    return new Page(
+        warning, since, sentAt, recoveredAt, seemedServedSince, Downtime.sum(downtime, outage));
   }
 }

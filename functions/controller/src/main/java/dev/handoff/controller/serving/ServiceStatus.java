@@ -9,7 +9,8 @@ import org.jspecify.annotations.Nullable;
  * reports all of the group's services as running.
  *
  * @param node the node that this status refers to, or null if it refers to no node
- * @param since the latest time at which this state can have started, or null if that is not known
+ * @param since the start of the recorded outage, or else the latest time at which this state can
+ *     have started, or null if that is not known
  * @param reason why the group is not served or its state is unknown, or null if a node serves the
  *     group
  * @param outage whether the outage is intended, transient or lasting, or null if a node or a NAT

@@ -7,6 +7,7 @@ import dev.handoff.controller.liveness.ClusterLiveness;
 import dev.handoff.controller.liveness.LivenessVerdict;
 import dev.handoff.controller.record.Assignment;
 import dev.handoff.controller.record.ClusterRecord;
+import dev.handoff.controller.record.EvaluationGap;
 import dev.handoff.controller.record.OutsideResult;
 import dev.handoff.controller.record.Page;
 import dev.handoff.controller.record.Phase;
@@ -40,19 +41,13 @@ import java.util.stream.Stream;
  * alerts, or on the controller's attempts to end the outage. A bug in another alert therefore
  * cannot prevent the page.
  */
-record Outages(ClusterRecord record, Serving serving, ClusterLiveness liveness) {
+public record Outages(ClusterRecord record, Serving serving, ClusterLiveness liveness) {
 
   /**
    * The maximum time that an all-clear waits for a health check to detect a new failure. Without
    * this limit, a check with a long interval would delay the all-clear too much.
    */
   private static final Duration MAX_CHECK_TIME = Duration.ofMinutes(1);
-
-  /**
-   * The time for two scheduled runs of the controller, with a margin. It takes two runs to
-   * distinguish a dead node from a node whose clock is behind.
-   */
-  private static final Duration TWO_SCHEDULED_RUNS = Duration.ofSeconds(130);
 
   /**
    * Returns a {@code group-down} condition for each group that should be served and is down now.
@@ -72,7 +67,7 @@ record Outages(ClusterRecord record, Serving serving, ClusterLiveness liveness) 
    * Returns the reason if an operator has removed the group, stopped it or excluded it from all
    * nodes. Returns empty if the group should run.
    */
-  static Optional<String> intentionalStopReason(ClusterRecord record, String groupName) {
+  public static Optional<String> intentionalStopReason(ClusterRecord record, String groupName) {
     GroupSpec group = record.appliedSpec().group(groupName).orElse(null);
     if (group == null) {
       return Optional.of("the group was removed from the spec");
@@ -152,7 +147,7 @@ record Outages(ClusterRecord record, Serving serving, ClusterLiveness liveness) 
   Duration failureDetectionTime(String groupName) {
     String owner = record.group(groupName).owner();
     if (owner != null && serving.isHeartbeatOverdue(owner)) {
-      return TWO_SCHEDULED_RUNS;
+      return EvaluationGap.TWO_SCHEDULED_RUNS;
     }
     BeatSpec beat = record.spec().beat();
     Stream<Duration> monitors =
@@ -171,7 +166,10 @@ record Outages(ClusterRecord record, Serving serving, ClusterLiveness liveness) 
         .reduce(timeToDetectLossOfAllNodes(), BinaryOperator.maxBy(Duration::compareTo));
   }
 
-  /** Returns how long the controller can take to detect that all nodes are unreachable. */
+  /**
+   * Returns how long the controller can take to detect that all nodes are unreachable. It takes two
+   * runs to distinguish a dead node from a node whose clock is behind.
+   */
   Duration timeToDetectLossOfAllNodes() {
     boolean hasRecentBeat =
         liveness.byNode().entrySet().stream()
@@ -179,7 +177,9 @@ record Outages(ClusterRecord record, Serving serving, ClusterLiveness liveness) 
                 node.getValue().heartbeatIfReachable().isPresent()
                     && !serving.isHeartbeatOverdue(node.getKey()));
     BeatSpec beat = record.spec().beat();
-    return hasRecentBeat ? beat.timeout().plus(beat.quietDelay()) : TWO_SCHEDULED_RUNS;
+    return hasRecentBeat
+        ? beat.timeout().plus(beat.quietDelay())
+        : EvaluationGap.TWO_SCHEDULED_RUNS;
   }
 
   private Stream<Service> requiredServices(String groupName) {

@@ -3,10 +3,12 @@ package dev.handoff.controller.warning;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.controller.record.Page;
 import dev.handoff.events.ClusterEvent;
+import dev.handoff.events.Downtime;
 import dev.handoff.events.Incident;
 import dev.handoff.events.IncidentSubject;
 import dev.handoff.events.Severity;
 import dev.handoff.events.Warning;
+import dev.handoff.events.WarningKind;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -63,8 +65,9 @@ public final class Pages {
     }
     ClusterRecord next = record.withEvent(now, new ClusterEvent.WarningRaised(warning, lasted));
     Instant since = openPage.map(Page::since).orElse(now.minus(lasted));
+    Downtime downtime = openPage.map(Page::downtime).orElse(null);
     return warning.severity() == Severity.CRITICAL
-        ? addOrReplacePage(next, new Page(warning, since, now, null, null))
+        ? addOrReplacePage(next, new Page(warning, since, now, null, null, downtime))
         : next;
   }
 
@@ -75,7 +78,7 @@ public final class Pages {
   static ClusterRecord clearWarning(ClusterRecord record, Warning warning, Instant now) {
     return findOpenPage(record, warning).isPresent()
         ? record
-        : record.withEvent(now, new ClusterEvent.WarningCleared(warning, null, null));
+        : record.withEvent(now, new ClusterEvent.WarningCleared(warning, null, null, null));
   }
 
   /**
@@ -108,6 +111,13 @@ public final class Pages {
       next = closePageWithoutRecovery(next, page, reason, now);
     }
     return next;
+  }
+
+  /** Returns the record in which the group's open page, if it has one, counts an outage. */
+  public static ClusterRecord countOutage(ClusterRecord record, ClusterEvent.OutageEnded outage) {
+    return Page.find(record, WarningKind.GROUP_DOWN, outage.group())
+        .map(page -> addOrReplacePage(record, page.withOutage(outage)))
+        .orElse(record);
   }
 
   private static ClusterRecord updateOutagePage(
@@ -183,7 +193,9 @@ public final class Pages {
               : recovering);
     }
     return removePageAndWarning(record, page.warning().key())
-        .withEvent(now, new ClusterEvent.WarningCleared(page.warning(), recoveryStart, null));
+        .withEvent(
+            now,
+            new ClusterEvent.WarningCleared(page.warning(), recoveryStart, null, page.downtime()));
   }
 
   private static boolean hasReturned(ClusterRecord record, Page page) {
@@ -193,7 +205,7 @@ public final class Pages {
   private static ClusterRecord closePageWithoutRecovery(
       ClusterRecord record, Page page, String reason, Instant now) {
     return removePageAndWarning(record, page.warning().key())
-        .withEvent(now, new ClusterEvent.WarningCleared(page.warning(), null, reason));
+        .withEvent(now, new ClusterEvent.WarningCleared(page.warning(), null, reason, null));
   }
 
   /**

@@ -59,7 +59,7 @@ class MailStepsTest {
     String mail =
         mailOf(
             new ClusterEvent.OwnerChanged(
-                "web", "node-b", "node-a", 3, cause, List.of(), none, none, none));
+                "web", "node-b", "node-a", 3, cause, List.of(), none, none, none, null));
 
     assertTrue(mail.contains("handoff cleanup web node-b --cluster cluster-1\n"), mail);
   }

@@ -41,6 +41,8 @@ class PagedEntryTest {
           "operator-acted",
           "probe-changed",
           "retry-begun",
+          "outage-ended",
+          "unknown-time-ended",
           "primary-changed",
           "node-shut-down",
           "warning-raised",

@@ -533,8 +533,11 @@ final class ProbationTest extends ScriptedCluster {
     operate(STANDBY);
     pass(Duration.ofMinutes(1));
 
-    var last =
-        assertInstanceOf(ClusterEvent.WarningRaised.class, events(ClusterEvent.class).getLast());
+    List<ClusterEvent> events =
+        events(ClusterEvent.class).stream()
+            .filter(event -> !(event instanceof ClusterEvent.OutageEnded))
+            .toList();
+    var last = assertInstanceOf(ClusterEvent.WarningRaised.class, events.getLast());
     assertEquals(WarningKind.BACKUP_OUTSIDE_CHECK_FAILED, last.warning().kind());
   }
 

@@ -117,14 +117,16 @@ final class CheckedCluster {
     Duration none = Duration.ZERO;
     commits(
         new ClusterEvent.OwnerChanged(
-            "web", null, node, 2, new Cause.FirstStart(), List.of(), none, none, none));
+            "web", null, node, 2, new Cause.FirstStart(), List.of(), none, none, none, null));
   }
 
   /** The journal says that the group web has moved. */
   void moves(String from, String to, Cause cause) {
     Duration none = Duration.ZERO;
     commits(new ClusterEvent.HandoverBegun("web", from, to, 3, cause));
-    commits(new ClusterEvent.OwnerChanged("web", from, to, 3, cause, List.of(), none, none, none));
+    commits(
+        new ClusterEvent.OwnerChanged(
+            "web", from, to, 3, cause, List.of(), none, none, none, null));
   }
 
   /** An evaluation reads a node's report that the outside check of web passes on the owner. */

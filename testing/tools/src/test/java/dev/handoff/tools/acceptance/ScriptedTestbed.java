@@ -73,7 +73,7 @@ final class ScriptedTestbed implements Testbed, ClusterClient {
             List.of("route"),
             detection,
             SECOND,
-            SECOND);
+            SECOND, null);
     journal.add(JournalEntry.withoutIncident("acceptance", number, time.now(), changed));
   }
 

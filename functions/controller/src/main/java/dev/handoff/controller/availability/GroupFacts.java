@@ -1,0 +1,234 @@
+package dev.handoff.controller.availability;
+
+import dev.handoff.controller.handover.FaultAge;
+import dev.handoff.controller.handover.Sequencing;
+import dev.handoff.controller.liveness.ClusterLiveness;
+import dev.handoff.controller.record.ActiveWarning;
+import dev.handoff.controller.record.Assignment;
+import dev.handoff.controller.record.Availability;
+import dev.handoff.controller.record.Availability.Down;
+import dev.handoff.controller.record.ClusterRecord;
+import dev.handoff.controller.record.EvaluationGap;
+import dev.handoff.controller.record.LatestApply;
+import dev.handoff.controller.record.Phase;
+import dev.handoff.controller.serving.ServiceStatus;
+import dev.handoff.controller.serving.Serving;
+import dev.handoff.controller.warning.Outages;
+import dev.handoff.events.Cause;
+import dev.handoff.events.ClusterEvent;
+import dev.handoff.events.ClusterEvent.UnknownTimeEnded.Why;
+import dev.handoff.events.Hold;
+import dev.handoff.events.JournalEntry;
+import dev.handoff.events.WarningKind;
+import dev.handoff.events.spec.GroupSpec;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What one evaluation has found out about a group: whether it is down, since when, and why.
+ *
+ * @param stored the record as the evaluation read it
+ * @param decided the record after the decision, whose warnings are up to date
+ */
+record GroupFacts(
+    ClusterRecord stored,
+    ClusterRecord decided,
+    GroupSpec group,
+    ClusterLiveness liveness,
+    Serving serving,
+    Instant now) {
+
+  /** A time until now in which the group may have been down unnoticed. */
+  record Gap(Instant since, Why why) {}
+
+  boolean isKnownToBeServed() {
+    return findWhyUnknown(false) == null
+        && !decided.group(group.name()).isNew()
+        && findOnset() == null;
+  }
+
+  /**
+   * Returns why the controller cannot tell whether the group is served, or null if it can.
+   *
+   * @param wasDown whether an outage is open, which a failed read of the heartbeats does not end
+   */
+  @Nullable Why findWhyUnknown(boolean wasDown) {
+    if (decided.maintenance()) {
+      return Why.MAINTENANCE;
+    }
+    if (!group.isManaged()) {
+      return Why.UNMANAGED;
+    }
+    return !wasDown && liveness.isUnreadable(assignment().owner()) && findCondition().isPresent()
+        ? Why.NO_HEARTBEATS
+        : null;
+  }
+
+  /** Returns the time before this evaluation in which an outage could have gone unnoticed. */
+  Optional<Gap> findUnwatchedTime(@Nullable Onset onset) {
+    return EvaluationGap.findLastRun(decided)
+        .flatMap(thisRun -> EvaluationGap.findStart(stored, thisRun))
+        .map(since -> new Gap(since, Why.NO_EVALUATIONS))
+        .or(() ->
+            owner()
+                .findUnwatchedSince()
+                .filter(_ -> onset != null && !wasDown())
+                .map(since -> new Gap(since, Why.NO_HEARTBEATS)));
+  }
+
+  boolean beginsFailover() {
+    return assignment().phase().handoverUnderWay() instanceof Phase.Handover handover
+        && handover.cause().isFailure()
+        && handover.begun().equals(now);
+  }
+
+  OwnerFault.Fate fateOfUnheardOwner() {
+    return owner().fate();
+  }
+
+  /** Returns the outage that this evaluation finds, or null if the group's clients are served. */
+  @Nullable Onset findOnset() {
+    ActiveWarning condition = findCondition().orElse(null);
+    if (condition != null) {
+      // A route at its NAT gateway pages, but its clients are served.
+      return assignment().fallback() != null
+              && serving.statusOf(group).state() == ServiceStatus.State.FALLBACK
+          ? null
+          : findOnset(condition.warning().detail());
+    }
+    return Outages.intentionalStopReason(decided, group.name())
+        .filter(_ -> serving.statusOf(group).outage() != null)
+        .map(reason -> new Onset(now, new Down(null, reason, true, true, null), false))
+        .or(this::findRestartBetweenHeartbeats)
+        .orElse(null);
+  }
+
+  private Onset findOnset(String reason) {
+    Phase.Handover handover = assignment().phase().handoverUnderWay();
+    OwnerFault owner = owner();
+    Cause fault = owner.findCause().orElse(null);
+    boolean isFailover = handover != null && handover.cause().isFailure();
+    if (fault == null && !isFailover && !isStuck() && isRequested(handover)) {
+      Cause request = handover == null ? null : handover.cause();
+      return new Onset(
+          startOfRequest(handover), new Down(request, reason, true, false, null), false);
+    }
+    Instant since = now;
+    Cause cause = fault;
+    if (fault != null) {
+      var age = new FaultAge(decided, group, liveness, now);
+      since = owner.findStart().orElse(now);
+      since = earlier(since, now.minus(age.of(storedOwner(), fault)));
+    }
+    if (handover != null) {
+      since =
+          earlier(since, isFailover ? handover.begun().minus(handover.detect()) : handover.begun());
+      // "No eligible node" says why the outage lasts, but not why it began.
+      if (fault == null || (isFailover && !(handover.cause() instanceof Cause.NoEligibleNode))) {
+        cause = handover.cause();
+      }
+    }
+    Instant unheardSince = owner.findUnheardSince().orElse(null);
+    return new Onset(since, new Down(cause, reason, false, false, unheardSince), false);
+  }
+
+  /** Returns whether an operator, the spec or the cloud's notice has asked for the interruption. */
+  private boolean isRequested(Phase.@Nullable Handover handover) {
+    if (handover == null) {
+      // A changed service restarts without a handover.
+      LatestApply apply = decided.alerting().latestApply();
+      return stored
+              .availabilityOf(group.name())
+              .map(Availability::down)
+              .filter(Down::planned)
+              .isPresent()
+          || (apply != null
+              && now.isBefore(
+                  apply.at().plus(group.stopTime()).plus(EvaluationGap.TWO_SCHEDULED_RUNS)));
+    }
+    if (handover.cause() instanceof Cause.OrderedAfter(String first)) {
+      Phase.Handover cause = decided.group(first).phase().handoverUnderWay();
+      return decided.availabilityOf(first).filter(Availability::isInUnplannedOutage).isEmpty()
+          && (cause == null || !cause.cause().isFailure());
+    }
+    return true;
+  }
+
+  /** Returns whether the group waits for something that no planned move would wait for. */
+  private boolean isStuck() {
+    Assignment assignment = assignment();
+    return decided.hold() != null
+        || (assignment.hold() != null && !(assignment.hold() instanceof Hold.MoveLimitReached))
+        || (assignment.phase() instanceof Phase.Moving moving && moving.refusal() != null)
+        || (assignment.phase().handoverUnderWay() == null && !assignment.isSettled(group));
+  }
+
+  /** Returns when a planned move can first have cost clients a request. */
+  private Instant startOfRequest(Phase.@Nullable Handover handover) {
+    Instant unreported = now.minus(decided.spec().beat().timeToReport(Duration.ZERO));
+    if (handover == null) {
+      return now;
+    }
+    // The group goes on serving while its addresses move ahead, or while its dependents stop.
+    boolean mayHaveWaited =
+        handover.arrived() != null
+            || handover.addressesTo() != null
+            || Sequencing.affectsDependentGroups(decided.spec(), group.name(), handover);
+    return mayHaveWaited && unreported.isAfter(handover.begun()) ? unreported : handover.begun();
+  }
+
+  /**
+   * Returns the outage of a service that was running again before any evaluation saw it fail. Its
+   * clients have lost at least the time that the monitor took to find the failure.
+   */
+  private Optional<Onset> findRestartBetweenHeartbeats() {
+    List<ClusterEvent> events =
+        decided.outbox().stream()
+            .filter(entry -> entry.number() >= stored.alerting().nextEntry())
+            .map(JournalEntry::details)
+            .toList();
+    for (ClusterEvent event : events) {
+      if (event instanceof ClusterEvent.ResourceFailed failed
+          && !wasDown()
+          && failed.node().equals(storedOwner())
+          && group.requiresResource(failed.resource())) {
+        var cause =
+            new Cause.ServiceFailed(
+                failed.resource(), failed.node(), failed.failCount(), failed.threshold());
+        Instant since =
+            now.minus(new FaultAge(decided, group, liveness, now).of(failed.node(), cause));
+        String reason = failed.resource() + " was restarted on " + failed.node();
+        return Optional.of(new Onset(since, new Down(cause, reason, false, false, null), true));
+      }
+    }
+    return Optional.empty();
+  }
+
+  private Optional<ActiveWarning> findCondition() {
+    return ActiveWarning.find(decided, WarningKind.GROUP_DOWN, group.name());
+  }
+
+  private boolean wasDown() {
+    return stored.availabilityOf(group.name()).map(Availability::down).isPresent();
+  }
+
+  private Assignment assignment() {
+    return decided.group(group.name());
+  }
+
+  private @Nullable String storedOwner() {
+    return stored.group(group.name()).owner();
+  }
+
+  private OwnerFault owner() {
+    return new OwnerFault(stored, decided, group, liveness, now);
+  }
+
+  private static Instant earlier(Instant first, Instant second) {
+    return Collections.min(List.of(first, second));
+  }
+}

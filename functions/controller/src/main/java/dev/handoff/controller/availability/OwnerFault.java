@@ -1,0 +1,199 @@
+package dev.handoff.controller.availability;
+
+import dev.handoff.controller.liveness.ClusterLiveness;
+import dev.handoff.controller.liveness.LivenessVerdict;
+import dev.handoff.controller.record.Assignment;
+import dev.handoff.controller.record.ClusterRecord;
+import dev.handoff.controller.record.EvaluationGap;
+import dev.handoff.controller.record.LastBeat;
+import dev.handoff.controller.record.NodeRecord;
+import dev.handoff.events.Beat;
+import dev.handoff.events.Cause;
+import dev.handoff.events.ResourceReport;
+import dev.handoff.events.spec.GroupSpec;
+import java.time.Instant;
+import java.util.Collections;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What has happened to the node that owned a group before this evaluation. A handover names and
+ * dates its own cause, but an outage may have none, or only after a backup has returned.
+ *
+ * @param stored the record as the evaluation read it
+ * @param decided the record after the decision
+ */
+record OwnerFault(
+    ClusterRecord stored,
+    ClusterRecord decided,
+    GroupSpec group,
+    ClusterLiveness liveness,
+    Instant now) {
+
+  /** What became of an owner that no node could hear. */
+  enum Fate {
+    STILL_UNHEARD,
+    /** It is back without a reboot, and has not stopped the group by self-fencing. */
+    MAY_HAVE_SERVED,
+    LOST_THE_GROUP
+  }
+
+  /** Returns the owner's fault, or empty if it shows none. */
+  Optional<Cause> findCause() {
+    String owner = assignment().owner();
+    LivenessVerdict verdict = liveness.verdictOf(owner);
+    if (owner == null || verdict == null) {
+      return Optional.empty();
+    }
+    if (verdict instanceof LivenessVerdict.ShutDown) {
+      return Optional.of(new Cause.NodeShutDown(owner));
+    }
+    if (isSilent()) {
+      return Optional.of(new Cause.NodeUnreachable(owner));
+    }
+    return verdict.heartbeatIfReachable().flatMap(this::findCauseInHeartbeat);
+  }
+
+  private Optional<Cause> findCauseInHeartbeat(Beat beat) {
+    String owner = beat.node();
+    if (hasRebooted(beat)) {
+      return Optional.of(new Cause.NodeRebooted(owner));
+    }
+    if (beat.beacon().shuttingDown()) {
+      return Optional.of(new Cause.NodeShutDown(owner));
+    }
+    if (hasFencedItself(beat)) {
+      return Optional.of(new Cause.NodeSelfFenced(owner));
+    }
+    NodeRecord node = decided.node(owner);
+    for (ResourceReport report : beat.resources()) {
+      String service = report.resource();
+      int failCount = node.failures(service).count();
+      boolean hasFailed =
+          report.state() == ResourceReport.State.FAILED
+              || failCount > stored.node(owner).failures(service).count();
+      if (hasFailed && group.requiresResource(service)) {
+        int threshold = group.options(service).meta().migrationThreshold().value();
+        return Optional.of(new Cause.ServiceFailed(service, owner, failCount, threshold));
+      }
+    }
+    return node.readiness(group.name())
+        .outsideCheckFinding()
+        .map(_ -> new Cause.OutsideCheckFailed(owner));
+  }
+
+  /**
+   * Returns the start of a fault that no peer has measured, or empty if one has. For example, when
+   * all nodes lose power, only the next scheduled evaluations notice it.
+   */
+  Optional<Instant> findStart() {
+    Beat beat = lastBeat();
+    if (beat != null && hasRebooted(beat) && !isSilent()) {
+      return Optional.of(now.minus(beat.uptime()));
+    }
+    return findUnheardSince();
+  }
+
+  /** Returns the time of a silent owner's last heartbeat, if no peer has been watching it. */
+  Optional<Instant> findUnheardSince() {
+    Beat beat = lastBeat();
+    if (beat == null || !isSilent() || !assignment().phase().ordersStart() || hasWatchingPeer()) {
+      return Optional.empty();
+    }
+    LastBeat recorded = stored.node(beat.node()).lastBeat();
+    return Optional.of(recorded == null ? now : limitClockError(beat.sent(), recorded));
+  }
+
+  /**
+   * Returns when the owner was last known to work, if its fault may have begun at any time since.
+   * That is so if it has rebooted with no peer to notice, or could not report for a while.
+   */
+  Optional<Instant> findUnwatchedSince() {
+    Beat beat = lastBeat();
+    if (beat == null || isSilent()) {
+      return Optional.empty();
+    }
+    NodeRecord node = stored.node(beat.node());
+    LastBeat recorded = node.lastBeat();
+    if (recorded == null) {
+      return Optional.empty();
+    }
+    if (hasRebooted(beat)) {
+      return hasWatchingPeer()
+          ? Optional.empty()
+          : Optional.of(
+              limitClockError(
+                  Objects.requireNonNullElse(recorded.sent(), recorded.since()), recorded));
+    }
+    Long firstFailed = beat.beacon().firstFailedBeat();
+    if (firstFailed == null || !node.isFirstAfterGap(beat)) {
+      return Optional.empty();
+    }
+    return Optional.of(recorded.since());
+  }
+
+  Fate fate() {
+    Beat beat = lastBeat();
+    if (beat != null && liveness.isAlive(beat.node()) && !isSilent()) {
+      return hasRebooted(beat) || hasFencedItself(beat)
+          ? Fate.LOST_THE_GROUP
+          : Fate.MAY_HAVE_SERVED;
+    }
+    return decided.group(group.name()).epoch() == assignment().epoch()
+        ? Fate.STILL_UNHEARD
+        : Fate.LOST_THE_GROUP;
+  }
+
+  /**
+   * Returns a heartbeat's timestamp, or a later time if the node's clock must be behind. An
+   * evaluation stores each heartbeat that stays the last within two scheduled runs.
+   */
+  private static Instant limitClockError(Instant sent, LastBeat recorded) {
+    return Collections.max(List.of(sent, recorded.since().minus(EvaluationGap.TWO_SCHEDULED_RUNS)));
+  }
+
+  private boolean isSilent() {
+    return switch (liveness.verdictOf(assignment().owner())) {
+      case LivenessVerdict.Unreachable _, LivenessVerdict.Suspect _ -> true;
+      case LivenessVerdict.Alive(Beat beat, _) -> decided.node(beat.node()).isInDoubt(beat);
+      case null, default -> false;
+    };
+  }
+
+  /** Returns whether another node has been reporting all along, and so would miss the owner. */
+  private boolean hasWatchingPeer() {
+    return stored.hold() == null
+        && liveness
+            .heartbeats()
+            .filter(beat -> !beat.node().equals(assignment().owner()))
+            .anyMatch(beat -> {
+              NodeRecord peer = stored.node(beat.node());
+              LastBeat recorded = peer.lastBeat();
+              return liveness.isAlive(beat.node())
+                  && peer.presence() == NodeRecord.Presence.ONLINE
+                  && recorded != null
+                  && recorded.boot().equals(beat.boot())
+                  && !decided.node(beat.node()).isInDoubt(beat)
+                  && !peer.isFirstAfterGap(beat);
+            });
+  }
+
+  private boolean hasRebooted(Beat beat) {
+    return !beat.boot().equals(assignment().ownerBoot());
+  }
+
+  private boolean hasFencedItself(Beat beat) {
+    return beat.beacon().isSelfFenced() && decided.spec().needsFencing(group);
+  }
+
+  private @Nullable Beat lastBeat() {
+    LivenessVerdict verdict = liveness.verdictOf(assignment().owner());
+    return verdict == null ? null : verdict.lastBeat().orElse(null);
+  }
+
+  private Assignment assignment() {
+    return stored.group(group.name());
+  }
+}

@@ -1,0 +1,149 @@
+package dev.handoff.controller.handover;
+
+import dev.handoff.controller.decision.Snapshot;
+import dev.handoff.controller.liveness.ClusterLiveness;
+import dev.handoff.controller.liveness.LivenessVerdict;
+import dev.handoff.controller.port.Fence.Fenced;
+import dev.handoff.controller.record.ClusterRecord;
+import dev.handoff.controller.record.LastBeat;
+import dev.handoff.controller.record.PowerOff;
+import dev.handoff.events.ClusterEvent.NodePoweredOff;
+import dev.handoff.events.GroupReport.Progress;
+import dev.handoff.events.spec.Fencing;
+import dev.handoff.events.spec.GroupSpec;
+import dev.handoff.events.spec.NodeSpec;
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/**
+ * Journals each power-off once, in the commit that releases the node's groups. This runs after the
+ * calls, so that none of them waits for it.
+ *
+ * <p>The cloud usually confirms a power-off first. If the groups stop waiting before that, for
+ * example because the node has finished its stop after all, the entry says that it is unconfirmed.
+ */
+public final class PowerOffs {
+
+  /** How long after a call its answer can still reach an evaluation, or its effect the node. */
+  private static final Duration MAX_TIME_IN_FLIGHT = Duration.ofMinutes(5);
+
+  private final Snapshot snapshot;
+  private final ClusterRecord record;
+  private final ClusterLiveness liveness;
+
+  private PowerOffs(Snapshot snapshot, ClusterRecord record, ClusterLiveness liveness) {
+    this.snapshot = snapshot;
+    this.record = record;
+    this.liveness = liveness;
+  }
+
+  /** Returns the decided record with the results of this evaluation's power-off calls. */
+  public static ClusterRecord update(
+      Snapshot snapshot, ClusterRecord decided, ClusterLiveness liveness) {
+    return decided.isDestroyed() ? decided : new PowerOffs(snapshot, decided, liveness).update();
+  }
+
+  private ClusterRecord update() {
+    Map<String, PowerOff> calls = new TreeMap<>(record.alerting().powerOffs());
+    snapshot.fenceResults().forEach((node, result) -> applyResult(node, result, calls));
+    ClusterRecord next = record;
+    for (Map.Entry<String, PowerOff> each : calls.entrySet()) {
+      PowerOff call = each.getValue();
+      if (!call.journaled() && !(call.event().unconfirmed() && isAwaited(each.getKey(), call))) {
+        next = next.withEvent(snapshot.now(), call.event());
+        each.setValue(call.withEntry());
+      }
+    }
+    calls.entrySet().removeIf(each -> isOutdated(each.getKey(), each.getValue()));
+    return next.withAlerting(next.alerting().withPowerOffs(calls));
+  }
+
+  private void applyResult(String node, Fenced result, Map<String, PowerOff> calls) {
+    PowerOff known = calls.get(node);
+    boolean isNewCall =
+        known == null
+            || (known.journaled()
+                && !known.isAboutLastBootOf(snapshot.record().node(node))
+                && isHolder(snapshot.record(), node));
+    Optional<PowerOff> call = isNewCall ? describeCall(node) : Optional.ofNullable(known);
+    switch (result) {
+      case Fenced.Off _ -> call.ifPresent(it -> calls.put(node, it.withConfirmation()));
+      case Fenced.NotYet _ -> call.ifPresent(it -> calls.put(node, it));
+      case Fenced.Refused _ -> calls.computeIfPresent(node, (_, it) -> it.journaled() ? it : null);
+      case Fenced.Withdrawn _ -> {}
+    }
+  }
+
+  /** Returns an unconfirmed call with the reason that the record and the heartbeat give for it. */
+  private Optional<PowerOff> describeCall(String node) {
+    ClusterRecord stored = snapshot.record();
+    Optional<NodeSpec> machine = stored.spec().node(node);
+    LastBeat last = stored.node(node).lastBeat();
+    // Prefer a group that the node has yet to release. Another evaluation may have released them.
+    return stored.spec().groups().stream()
+        .max(
+            Comparator.comparing(
+                    (GroupSpec it) -> stored.group(it.name()).otherHolders().contains(node))
+                .thenComparing(it -> hasFailedToStop(node, it))
+                .thenComparing(stored.spec()::needsFencing))
+        .map(group ->
+            new NodePoweredOff(
+                node,
+                machine.map(NodeSpec::instance).orElse(null),
+                group.name(),
+                describeReason(node, group),
+                machine.map(NodeSpec::isPoolMember).orElse(!stored.spec().pools().isEmpty()),
+                true))
+        .map(
+            event -> new PowerOff(event, snapshot.now(), last == null ? null : last.boot(), false));
+  }
+
+  private String describeReason(String node, GroupSpec group) {
+    if (hasFailedToStop(node, group)) {
+      return "it could not stop " + group.name();
+    }
+    return switch (liveness.verdictOf(node)) {
+      case LivenessVerdict.Unreachable _ ->
+          "it was unreachable, and might still have been running " + group.name();
+      case LivenessVerdict.ShutDown _ ->
+          "its beacon had shut down without stopping " + group.name();
+      case null, default -> "it had not confirmed in time that it had stopped " + group.name();
+    };
+  }
+
+  private boolean hasFailedToStop(String node, GroupSpec group) {
+    return liveness
+        .heartbeatOf(node)
+        .flatMap(beat -> beat.group(group.name()))
+        .filter(report -> report.progress() == Progress.STOP_FAILED)
+        .isPresent();
+  }
+
+  /** Returns whether a group still waits for the node, so that the call will be repeated. */
+  private boolean isAwaited(String node, PowerOff call) {
+    return isHolder(record, node)
+        && call.isAboutLastBootOf(record.node(node))
+        && record.spec().fence() != Fencing.NONE
+        && record.deletion() == null
+        && record.hold() == null
+        && !record.maintenance();
+  }
+
+  private static boolean isHolder(ClusterRecord record, String node) {
+    return record.groups().values().stream().anyMatch(it -> it.otherHolders().contains(node));
+  }
+
+  /** Returns whether the node has left the cluster, or sends heartbeats long after the call. */
+  private boolean isOutdated(String node, PowerOff call) {
+    return call.journaled()
+        && snapshot.now().isAfter(call.at().plus(MAX_TIME_IN_FLIGHT))
+        && (record.spec().node(node).isEmpty()
+            || liveness
+                .heartbeatOf(node)
+                .filter(beat -> !snapshot.record().node(node).hasSeen(beat))
+                .isPresent());
+  }
+}

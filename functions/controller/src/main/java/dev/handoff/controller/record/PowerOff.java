@@ -1,0 +1,39 @@
+package dev.handoff.controller.record;
+
+import dev.handoff.events.ClusterEvent.NodePoweredOff;
+import dev.handoff.events.json.OmittedIfFalse;
+import java.time.Instant;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The controller's call to power a node off. It is kept so that retries add no entry to the
+ * journal, and so that the status can say why the node is off. No decision reads it.
+ *
+ * @param event what the journal says, or will say, about the call
+ * @param at when the controller first had an answer to the call
+ * @param boot the node's boot that the call is meant to end, or null if it is not known
+ */
+public record PowerOff(
+    NodePoweredOff event, Instant at, @Nullable String boot, @OmittedIfFalse boolean journaled) {
+
+  /** Returns whether the node has sent no heartbeat from a later boot. */
+  public boolean isAboutLastBootOf(NodeRecord node) {
+    return node.lastBeat() == null || node.lastBeat().boot().equals(boot);
+  }
+
+  public PowerOff withConfirmation() {
+    var confirmed =
+        new NodePoweredOff(
+            event.node(),
+            event.instance(),
+            event.group(),
+            event.reason(),
+            event.terminated(),
+            false);
+    return new PowerOff(confirmed, at, boot, journaled);
+  }
+
+  public PowerOff withEntry() {
+    return new PowerOff(event, at, boot, true);
+  }
+}
