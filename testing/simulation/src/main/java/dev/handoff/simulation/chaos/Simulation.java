@@ -262,6 +262,7 @@ final class Simulation {
       // Committed a moment ago.
       queue.runUntil(queue.nowNanos() + TimeLimits.MAX_ALERT_DELIVERY_TIME.toNanos());
     }
+    scenario.specs().forEach(spec -> cloud.readReport(spec.cluster()));
     history.end();
   }
 

@@ -58,7 +58,13 @@ public enum Excuse {
   /** Unsent alerts were lost when the record was replaced by a backup. */
   RESTORED_RECORD("no-alert-lost"),
   /** A delayed heartbeat from before a reboot looked like another reboot. */
-  OVERTAKEN_BEAT("no-move-without-reason");
+  OVERTAKEN_BEAT("no-move-without-reason"),
+  /** The controller could not see an outage for up to two scheduled runs. */
+  SHORT_GAP("outage-recorded"),
+  /** A wrong clock dated an outage. */
+  MISDATED("outage-recorded"),
+  /** The record was restored or deleted before a power-off had its entry. */
+  REPLACED_RECORD("power-off-recorded");
 
   private final String invariant;
 

@@ -1,6 +1,7 @@
 package dev.handoff.simulation.invariant;
 
 import dev.handoff.controller.evaluation.Trigger;
+import dev.handoff.controller.history.Interruptions;
 import dev.handoff.events.Alert;
 import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.JournalEntry;
@@ -287,6 +288,18 @@ public sealed interface Fact {
     @Override
     public String line() {
       return "client " + address + " has lost " + Durations.format(downtime);
+    }
+  }
+
+  /**
+   * An operator has asked for the availability report, at the end of the simulation.
+   *
+   * @param interruptions the times that the report does not count as served
+   */
+  record ReportRead(String cluster, Interruptions interruptions) implements Fact {
+    @Override
+    public @Nullable String line() {
+      return null;
     }
   }
 

@@ -41,7 +41,9 @@ public final class Invariants {
         new FailoverAndAlertInTime(),
         new OrderObeyed(),
         new HealthyMemberKept(),
-        new NoInventedReason());
+        new NoInventedReason(),
+        new OutageRecorded(),
+        new PowerOffRecorded());
   }
 
   /** Returns the printed names of all invariants that the simulation checks. */

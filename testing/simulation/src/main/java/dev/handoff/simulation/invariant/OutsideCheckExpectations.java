@@ -177,7 +177,7 @@ final class OutsideCheckExpectations {
                 Cause.OutsideCheckFailed(String node))
             when movedGroup.equals(group) ->
             failedOwners.put(node, truth.node(node).currentBoot());
-        case ClusterEvent.WarningCleared(Warning warning, _, _)
+        case ClusterEvent.WarningCleared(Warning warning, _, _, _)
             when isOutsideCheckWarningFor(warning, group) ->
             groupsWithWarning.remove(group);
         case ClusterEvent.OperatorActed(OperatorCommand.Cleanup(String target, String node), _)

@@ -57,6 +57,7 @@ public final class RunStatistics {
           Fact.DryRunFailed _,
           Fact.RequestUnanswered _,
           Fact.OutageEnded _,
+          Fact.ReportRead _,
           Fact.CommandSent _,
           Fact.CommandAnswered _,
           Fact.CommandSucceeded _ -> {}

@@ -6,9 +6,12 @@ import dev.handoff.events.spec.Constraint;
 import dev.handoff.events.spec.Fencing;
 import dev.handoff.events.spec.GroupSpec;
 import dev.handoff.events.spec.Monitor;
+import dev.handoff.events.spec.OutsideCheck;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
+import java.util.function.BinaryOperator;
+import java.util.stream.Stream;
 
 /**
  * Computes from a spec how long Handoff may take to fail over, to send an alert, and to recover
@@ -84,6 +87,23 @@ public final class TimeLimits {
   private static Duration failureDetectionTime(Monitor monitor) {
     int checks = monitor.retry() == null ? 1 : monitor.retry().fall();
     return monitor.interval().plus(monitor.timeout().multipliedBy(checks));
+  }
+
+  /**
+   * Returns how far the ends of a recorded outage may be from the true ones: the detection time of
+   * the group's slowest check, plus one heartbeat interval.
+   */
+  public static Duration recordTolerance(ClusterSpec spec, GroupSpec group) {
+    BeatSpec beat = spec.beat();
+    Stream<Duration> checks =
+        Stream.concat(
+            group.services().stream()
+                .flatMap(service -> service.monitors().stream())
+                .map(Monitor::maxDetectionTime),
+            Stream.ofNullable(group.outside()).map(OutsideCheck::maxDetectionTime));
+    return checks
+        .reduce(beat.timeout().plus(beat.quietDelay()), BinaryOperator.maxBy(Duration::compareTo))
+        .plus(beat.interval());
   }
 
   /** Returns the longest permitted time from the start of an outage to its critical alert. */

@@ -1,0 +1,60 @@
+package dev.handoff.simulation.invariant;
+
+import dev.handoff.events.spec.GroupSpec;
+import dev.handoff.events.spec.OutsideCheck;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Collects the times in which a client got no answer for a reason that a check could see. */
+public final class ClientOutages {
+
+  /** An unbroken series of such requests to one address. */
+  public record Outage(String group, String address, long fromNanos, long toNanos) {}
+
+  private final List<Outage> ended = new ArrayList<>();
+  private final Map<String, Outage> openByAddress = new HashMap<>();
+  private final Map<String, Long> outsideCheckFailedNanos = new HashMap<>();
+
+  public void observe(Fact fact, GroundTruth truth, long nowNanos) {
+    switch (fact) {
+      case Fact.RequestUnanswered request when isVisible(request, truth, nowNanos) ->
+          openByAddress.merge(
+              request.address(),
+              new Outage(request.group(), request.address(), nowNanos, nowNanos),
+              (open, _) -> new Outage(open.group(), open.address(), open.fromNanos(), nowNanos));
+      case Fact.RequestUnanswered request -> end(request.address());
+      case Fact.OutageEnded outage -> end(outage.address());
+      case Fact.OutsideCheckRan check when check.passed() ->
+          outsideCheckFailedNanos.remove(check.group());
+      case Fact.OutsideCheckRan check -> outsideCheckFailedNanos.put(check.group(), nowNanos);
+      default -> {}
+    }
+  }
+
+  /** Returns the outages so far, including those that go on. */
+  public List<Outage> all() {
+    List<Outage> all = new ArrayList<>(ended);
+    all.addAll(openByAddress.values());
+    return all;
+  }
+
+  private void end(String address) {
+    Optional.ofNullable(openByAddress.remove(address)).ifPresent(ended::add);
+  }
+
+  /** Only an outside check sees dropped traffic, and only while another node runs that check. */
+  private boolean isVisible(Fact.RequestUnanswered request, GroundTruth truth, long nowNanos) {
+    if (request.undetectable() || !request.trafficDropped()) {
+      return !request.undetectable();
+    }
+    Long failedNanos = outsideCheckFailedNanos.get(request.group());
+    OutsideCheck check =
+        truth.initialSpec().group(request.group()).map(GroupSpec::outside).orElse(null);
+    return check != null
+        && failedNanos != null
+        && nowNanos - failedNanos <= check.maxDetectionTime().toNanos();
+  }
+}
