@@ -176,7 +176,16 @@ class MetricsTest {
         number,
         Samples.NOON,
         new OwnerChanged(
-            "front", "n1", "n2", 3, cause, List.of("eip"), DETECT, MOVE, Duration.ofSeconds(1)));
+            "front",
+            "n1",
+            "n2",
+            3,
+            cause,
+            List.of("eip"),
+            DETECT,
+            MOVE,
+            Duration.ofSeconds(1),
+            null));
   }
 
   private void apply(String cluster) {

@@ -37,7 +37,8 @@ final class ImportedSpec {
     this.lookup = lookup;
   }
 
-  Draft importDraft(CloudName cloud, Path file) throws InvalidInputException, IOException {
+  Draft importDraft(CloudName cloud, Path file, String schemaComment)
+      throws InvalidInputException, IOException {
     TargetCloud target = cloud == CloudName.aws ? TargetCloud.AWS : TargetCloud.OCI;
     ImportResult.Imported imported =
         switch (new Importer(file.toString(), ProjectFiles.SPEC, target).read(file)) {
@@ -50,6 +51,8 @@ final class ImportedSpec {
               .formatted(file, String.join("\n", imported.problems())));
     }
     lines.addAll(imported.spec().lines().toList());
+    // Take the place of a comment that init's own next steps make needless, so that no line moves.
+    lines.replaceAll(line -> line.startsWith("# Afterwards: ") ? schemaComment : line);
     notes.addAll(imported.remarks());
     ClusterSpec spec = Draft.parse(imported.spec(), List.of(), true).spec();
     fillInNodeIds(spec);

@@ -180,17 +180,19 @@ public final class InitCommand implements Callable<Integer> {
     }
   }
 
-  private Draft createSpecDraft(CloudName cloud, Prompter prompter, IdLookup lookup)
+  private Draft createSpecDraft(
+      CloudName cloud, Prompter prompter, IdLookup lookup, boolean addedCluster)
       throws InvalidInputException, IOException {
+    String schemaComment = VendorFolder.schemaComment(addedCluster);
     return options.pacemaker == null
-        ? new NewSpec(cloud, options, prompter, lookup).createDraft()
-        : new ImportedSpec(options, lookup).importDraft(cloud, options.pacemaker);
+        ? new NewSpec(cloud, options, prompter, lookup).createDraft(schemaComment)
+        : new ImportedSpec(options, lookup).importDraft(cloud, options.pacemaker, schemaComment);
   }
 
   private int addCluster(ExistingProject project, Prompter prompter, IdLookup lookup)
       throws InvalidInputException, IOException {
     CloudName cloud = project.cloud();
-    Draft draft = createSpecDraft(cloud, prompter, lookup);
+    Draft draft = createSpecDraft(cloud, prompter, lookup, true);
     project.clusters().requireNothingShared(draft.spec(), lookup);
     List<String> notes = new ArrayList<>(draft.notes());
     notes.addAll(lookup.checkSpec(draft.spec()));
@@ -247,7 +249,7 @@ public final class InitCommand implements Callable<Integer> {
 
   private int createProject(CloudName cloud, Prompter prompter, IdLookup lookup)
       throws InvalidInputException, IOException {
-    Draft draft = createSpecDraft(cloud, prompter, lookup);
+    Draft draft = createSpecDraft(cloud, prompter, lookup, false);
     List<String> notes = new ArrayList<>(draft.notes());
     notes.addAll(lookup.checkSpec(draft.spec()));
     List<String> emails =

@@ -44,7 +44,7 @@ outside-check: {tcp: PORT}
           + LinkSpec.DEFAULT.port()
           + " between them.";
 
-  Draft createDraft() throws InvalidInputException, IOException {
+  Draft createDraft(String schemaComment) throws InvalidInputException, IOException {
     String defaultName = defaultClusterName();
     String cluster =
         prompter.getOrAsk(
@@ -89,6 +89,7 @@ outside-check: {tcp: PORT}
         !services.port().isEmpty() && (link.isEnabled() || kind.equals("private-ip"));
     String text =
         """
+        %7$s
         # Check changes with 'handoff validate cluster.yaml'.
         cluster: %1$s
         %5$s
@@ -110,7 +111,8 @@ outside-check: {tcp: PORT}
                         ? OUTSIDE_CHECK_YAML.replace("PORT", services.port()).indent(4)
                         : ""),
                 link.toYaml(),
-                services.follows().indent(4));
+                services.follows().indent(4),
+                schemaComment);
     List<String> notes = new ArrayList<>(link.isEnabled() ? List.of(FIREWALL_NOTE) : List.of());
     if (address.hasPrivateIp() && hasTunnel && cloud == CloudName.aws) {
       notes.add(SOURCE_ON_AWS_NOTE);
@@ -123,6 +125,11 @@ outside-check: {tcp: PORT}
           .filter(unit -> KnownServer.forUnit(unit).runsEverywhere())
           .map(NewSpec::describeBindProblem)
           .forEach(notes::add);
+    }
+    if (units.size() > 1) {
+      notes.add(
+          "%s are in one group: they start in this order, and all move if one fails. To let one move alone, give it a group and an address of its own in cluster.yaml."
+              .formatted(String.join(" and ", units)));
     }
     notes.addAll(services.notes());
     Draft unprotected = Draft.parse(text, notes, true);

@@ -9,6 +9,7 @@ import dev.handoff.ui.Artifacts;
 import dev.handoff.ui.CloudName;
 import dev.handoff.ui.InvalidInputException;
 import java.io.IOException;
+import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,6 +17,7 @@ import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -32,6 +34,7 @@ record VendorFolder(Path home, Path project, Path vendorDirectory) {
 
   static final String NAME = "vendor";
 
+  private static final String SCHEMA = "cluster-spec.schema.json";
   private static final String VERSION_FILE = "VERSION";
   private static final String LAMBDA_ZIP = "handoff-aws-lambda.zip";
 
@@ -40,6 +43,16 @@ record VendorFolder(Path home, Path project, Path vendorDirectory) {
 
   VendorFolder(Path home, Path project) {
     this(home, project, project.resolve(NAME));
+  }
+
+  /**
+   * Returns the comment that makes an editor check a spec against the copied JSON Schema.
+   *
+   * @param addedCluster whether the spec lies in a folder under {@code clusters}
+   */
+  static String schemaComment(boolean addedCluster) {
+    return "# yaml-language-server: $schema=%s%s/%s"
+        .formatted(addedCluster ? "../../" : "", NAME, SCHEMA);
   }
 
   /**
@@ -193,14 +206,18 @@ record VendorFolder(Path home, Path project, Path vendorDirectory) {
   }
 
   /**
-   * Copies the Terraform modules or the SAM template, the enrollment script and, for AWS, the
-   * Lambda zip into the vendor directory. Returns a note for the user if the zip has not been
-   * built, and otherwise an empty list.
+   * Copies the Terraform modules or the SAM template, the enrollment script, the schema and, for
+   * AWS, the Lambda zip into the vendor directory. Returns a note for the user if the zip has not
+   * been built, and otherwise an empty list.
    */
   List<String> copyFiles(CloudName cloud) throws IOException {
     Files.writeString(
         Files.createDirectories(vendorDirectory).resolve(VERSION_FILE), Artifacts.version() + "\n");
     Files.writeString(vendorDirectory.resolve("enroll.sh"), NodeScript.text());
+    try (InputStream schema =
+        Objects.requireNonNull(SpecReader.class.getResourceAsStream(SCHEMA))) {
+      Files.copy(schema, vendorDirectory.resolve(SCHEMA));
+    }
     if (SamConfig.existsIn(project)) {
       // Add the version as a stack output by appending it to the template. This works because
       // Outputs is the template's last section.

@@ -124,6 +124,14 @@ public final class Commands {
    */
   private static int printUsageError(ParameterException problem, String[] args) {
     CommandLine command = problem.getCommandLine();
+    if (problem instanceof UnmatchedArgumentException unmatched
+        && command.getParent() == null
+        && !command.getSubcommands().isEmpty()
+        && !unmatched.isUnknownOption()) {
+      String word = unmatched.getUnmatched().getFirst();
+      command.getErr().println(UnknownCommand.describe(word, command.getSubcommands().keySet()));
+      return ExitCode.BAD_INPUT;
+    }
     command.getErr().println(problem.getMessage());
     if (!UnmatchedArgumentException.printSuggestions(problem, command.getErr())) {
       command.getErr().println("see " + command.getCommandSpec().qualifiedName() + " --help");

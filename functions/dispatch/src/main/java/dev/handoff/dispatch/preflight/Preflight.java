@@ -76,6 +76,19 @@ public record Preflight(
     return ids;
   }
 
+  /** Describes what the function does with the resource that has this ID. */
+  private static String describeUse(ClusterSpec spec, String id) {
+    if (spec.nodes().stream().anyMatch(node -> id.equals(node.instance()))) {
+      return "power it off";
+    }
+    if (nodeWithId(spec, id) != null) {
+      return "move an address to it";
+    }
+    boolean isTable =
+        spec.addresses().anyMatch(it -> it instanceof Address.Route r && r.tables().contains(id));
+    return isTable ? "change its routes" : "move it";
+  }
+
   /** Returns the IDs of the cloud resources that an address names. */
   static List<String> idsOf(Address address) {
     return switch (address) {
@@ -115,7 +128,7 @@ public record Preflight(
     List<NetworkFinding> found = new ArrayList<>();
     labelsById(spec)
         .forEach((id, label) ->
-            checkResourceId(id, label)
+            checkResourceId(spec, id, label)
                 .ifPresent(fault -> found.add(fault.withNode(nodeWithId(spec, id)))));
     Map<String, Nic> nodes = new LinkedHashMap<>();
     for (NodeSpec node : spec.nodes()) {
@@ -184,7 +197,7 @@ public record Preflight(
         .toList();
   }
 
-  private Optional<NetworkFinding> checkResourceId(String id, String label) {
+  private Optional<NetworkFinding> checkResourceId(ClusterSpec spec, String id, String label) {
     if (network.missingIds().contains(id)) {
       return Optional.of(
           NetworkFinding.specError(
@@ -208,7 +221,8 @@ public record Preflight(
           NetworkFinding.fail(
               Check.ID,
               id,
-              "%s (%s) has no tag handoff, so the function may not move it".formatted(id, label),
+              "%s (%s) has no tag handoff, so the function may not %s"
+                  .formatted(id, label, describeUse(spec, id)),
               "run 'handoff enroll' again, or 'terraform apply' if you have installed with Terraform; by hand: "
                   + retagCommand));
     }
