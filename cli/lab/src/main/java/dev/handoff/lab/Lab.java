@@ -12,6 +12,8 @@ import dev.handoff.controller.operation.ApplyPreview;
 import dev.handoff.controller.port.Addresses.Place;
 import dev.handoff.controller.port.CloudUnavailableException;
 import dev.handoff.controller.port.ClusterStore.Reading;
+import dev.handoff.controller.port.JournalPage;
+import dev.handoff.controller.port.JournalQuery;
 import dev.handoff.controller.port.NodeChannel.NodeReading;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.events.Alert;
@@ -347,6 +349,11 @@ public final class Lab implements AutoCloseable {
   /** Returns the newest journal entries, oldest first. */
   public List<JournalEntry> journal(int limit) {
     return controllerPorts.journal().newest(spec.cluster(), limit);
+  }
+
+  /** Returns the newest journal entries within the query's bounds. */
+  public JournalPage readJournal(JournalQuery query) {
+    return controllerPorts.journal().read(spec.cluster(), query);
   }
 
   /** Returns the cluster record, or empty if it is missing or unreadable. */

@@ -1,6 +1,8 @@
 package dev.handoff.lab;
 
 import dev.handoff.controller.port.Journal;
+import dev.handoff.controller.port.JournalPage;
+import dev.handoff.controller.port.JournalQuery;
 import dev.handoff.events.JournalEntry;
 import java.util.HashSet;
 import java.util.List;
@@ -29,7 +31,7 @@ final class ObservedJournal implements Journal {
   }
 
   @Override
-  public List<JournalEntry> newest(String cluster, int limit) {
-    return journal.newest(cluster, limit);
+  public JournalPage read(String cluster, JournalQuery query) {
+    return journal.read(cluster, query);
   }
 }

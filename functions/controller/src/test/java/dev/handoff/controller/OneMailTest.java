@@ -10,6 +10,8 @@ import dev.handoff.controller.evaluation.Ports;
 import dev.handoff.controller.evaluation.Trigger;
 import dev.handoff.controller.port.ClusterStore.Reading;
 import dev.handoff.controller.port.Journal;
+import dev.handoff.controller.port.JournalPage;
+import dev.handoff.controller.port.JournalQuery;
 import dev.handoff.controller.port.Notifier;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.events.ClusterEvent;
@@ -121,8 +123,8 @@ class OneMailTest {
           }
 
           @Override
-          public List<JournalEntry> newest(String name, int limit) {
-            return cluster.journal.newest(name, limit);
+          public JournalPage read(String name, JournalQuery query) {
+            return cluster.journal.read(name, query);
           }
         };
     try {

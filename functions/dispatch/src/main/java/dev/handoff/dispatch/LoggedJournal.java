@@ -3,6 +3,8 @@ package dev.handoff.dispatch;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonParser;
 import dev.handoff.controller.port.Journal;
+import dev.handoff.controller.port.JournalPage;
+import dev.handoff.controller.port.JournalQuery;
 import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.JournalEntry;
 import dev.handoff.events.json.Json;
@@ -27,7 +29,7 @@ record LoggedJournal(Journal journal, EventLog log) implements Journal {
   }
 
   @Override
-  public List<JournalEntry> newest(String cluster, int limit) {
-    return journal.newest(cluster, limit);
+  public JournalPage read(String cluster, JournalQuery query) {
+    return journal.read(cluster, query);
   }
 }

@@ -4,6 +4,8 @@ import dev.handoff.controller.evaluation.Outcome;
 import dev.handoff.controller.evaluation.Ports;
 import dev.handoff.controller.port.ClusterStore;
 import dev.handoff.controller.port.Journal;
+import dev.handoff.controller.port.JournalPage;
+import dev.handoff.controller.port.JournalQuery;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.events.ClusterEvent.OwnerChanged;
 import dev.handoff.events.JournalEntry;
@@ -119,8 +121,8 @@ final class MetricsCollector {
     }
 
     @Override
-    public List<JournalEntry> newest(String cluster, int limit) {
-      return journal.newest(cluster, limit);
+    public JournalPage read(String cluster, JournalQuery query) {
+      return journal.read(cluster, query);
     }
   }
 }

@@ -2,9 +2,10 @@ package dev.handoff.commands.change;
 
 import dev.handoff.controller.explain.PlacementExplanation;
 import dev.handoff.controller.operation.ApplyPreview;
+import dev.handoff.controller.port.JournalPage;
+import dev.handoff.controller.port.JournalQuery;
 import dev.handoff.controller.port.Time;
 import dev.handoff.controller.record.ClusterRecord;
-import dev.handoff.events.JournalEntry;
 import dev.handoff.events.OperatorCommand;
 import dev.handoff.ui.InvalidInputException;
 import dev.handoff.ui.client.ClusterClient;
@@ -14,7 +15,6 @@ import dev.handoff.ui.run.Commands;
 import dev.handoff.ui.status.BeatSnapshot;
 import dev.handoff.ui.status.ClusterView;
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
@@ -185,8 +185,8 @@ public final class TrackedChange implements ClusterClient {
   }
 
   @Override
-  public List<JournalEntry> history(int limit) throws ClusterClientException {
-    return retry(() -> client.history(limit));
+  public JournalPage readJournal(JournalQuery query) throws ClusterClientException {
+    return retry(() -> client.readJournal(query));
   }
 
   @Override

@@ -10,11 +10,12 @@ import dev.handoff.controller.operation.ApplyPreview;
 import dev.handoff.controller.port.Addresses.Located;
 import dev.handoff.controller.port.CloudUnavailableException;
 import dev.handoff.controller.port.ClusterStore.Reading;
+import dev.handoff.controller.port.JournalPage;
+import dev.handoff.controller.port.JournalQuery;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.dispatch.Parallel;
 import dev.handoff.dispatch.preflight.NetworkFinding;
 import dev.handoff.dispatch.preflight.Preflight;
-import dev.handoff.events.JournalEntry;
 import dev.handoff.events.OperatorCommand;
 import dev.handoff.events.json.Json;
 import dev.handoff.events.json.JsonBuilder;
@@ -297,10 +298,10 @@ public final class InstallationClient implements ClusterClient {
   }
 
   @Override
-  public List<JournalEntry> history(int limit) throws ClusterClientException {
+  public JournalPage readJournal(JournalQuery query) throws ClusterClientException {
     String cluster = resolveClusterName();
     try {
-      return installation.journal().newest(cluster, Math.clamp(limit, 1, MAX_HISTORY));
+      return installation.journal().read(cluster, query);
     } catch (CloudUnavailableException e) {
       throw new ClusterClientException(String.valueOf(e.getMessage()), false);
     }

@@ -1,10 +1,9 @@
 package dev.handoff.commands.status;
 
-import static dev.handoff.ui.client.ClusterClient.MAX_HISTORY;
-
 import dev.handoff.commands.connection.TargetOptions;
 import dev.handoff.commands.connection.TargetOptions.NoControllerException;
 import dev.handoff.config.Suggestion;
+import dev.handoff.controller.port.JournalQuery;
 import dev.handoff.events.JournalEntry;
 import dev.handoff.events.json.JsonBuilder;
 import dev.handoff.events.spec.ClusterSpec;
@@ -41,6 +40,8 @@ import picocli.CommandLine.Option;
     },
     footer = "handoff history --group web --since 12h")
 public final class HistoryCommand extends BaseCommand {
+
+  private static final int MAX_HISTORY = JournalQuery.MAX_LIMIT;
 
   @Mixin private final TargetOptions connection;
 

@@ -10,6 +10,8 @@ import dev.handoff.controller.explain.PlacementExplanation;
 import dev.handoff.controller.memory.VirtualTime;
 import dev.handoff.controller.operation.ApplyPreview;
 import dev.handoff.controller.operation.Operations;
+import dev.handoff.controller.port.JournalPage;
+import dev.handoff.controller.port.JournalQuery;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.controller.record.Phase;
 import dev.handoff.controller.record.Probation;
@@ -284,8 +286,8 @@ class DrillTest {
     }
 
     @Override
-    public List<JournalEntry> history(int limit) {
-      return List.copyOf(journal);
+    public JournalPage readJournal(JournalQuery query) {
+      return query.selectFrom(journal);
     }
 
     @Override

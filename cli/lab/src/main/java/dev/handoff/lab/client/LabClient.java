@@ -2,8 +2,9 @@ package dev.handoff.lab.client;
 
 import dev.handoff.controller.explain.PlacementExplanation;
 import dev.handoff.controller.operation.ApplyPreview;
+import dev.handoff.controller.port.JournalPage;
+import dev.handoff.controller.port.JournalQuery;
 import dev.handoff.controller.record.ClusterRecord;
-import dev.handoff.events.JournalEntry;
 import dev.handoff.events.OperatorCommand;
 import dev.handoff.events.json.Json;
 import dev.handoff.events.json.MalformedMessageException;
@@ -17,7 +18,6 @@ import java.net.HttpURLConnection;
 import java.net.URI;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
-import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -62,9 +62,8 @@ public final class LabClient implements ClusterClient {
   }
 
   @Override
-  public List<JournalEntry> history(int limit) throws ClusterClientException {
-    return List.of(
-        parseResponse(sendRequest("GET", "/history/" + limit, null), JournalEntry[].class));
+  public JournalPage readJournal(JournalQuery query) throws ClusterClientException {
+    return parseResponse(sendRequest("POST", "/journal", Json.write(query)), JournalPage.class);
   }
 
   @Override

@@ -3,6 +3,7 @@ package dev.handoff.lab.client;
 import dev.handoff.config.Suggestion;
 import dev.handoff.controller.evaluation.Operator;
 import dev.handoff.controller.port.CloudUnavailableException;
+import dev.handoff.controller.port.JournalQuery;
 import dev.handoff.events.OperatorCommand;
 import dev.handoff.events.json.Json;
 import dev.handoff.events.json.MalformedMessageException;
@@ -36,7 +37,6 @@ public final class OperatorEndpoint {
 
   static final int HTTP_REFUSED = 409;
   static final int HTTP_UNAVAILABLE = 503;
-  private static final int MAX_HISTORY_ENTRIES = 1_000;
 
   private final Lab lab;
   private final String token;
@@ -63,8 +63,8 @@ public final class OperatorEndpoint {
         "/explain",
         request -> endpoint.handleIfAuthorized(request, endpoint::handleExplainRequest));
     server.addHandler(
-        "/history",
-        request -> endpoint.handleIfAuthorized(request, endpoint::handleHistoryRequest));
+        "/journal",
+        request -> endpoint.handleIfAuthorized(request, endpoint::handleJournalRequest));
     server.addHandler(
         "/newest-beats",
         request -> endpoint.handleIfAuthorized(request, endpoint::handleNewestBeatsRequest));
@@ -149,13 +149,11 @@ public final class OperatorEndpoint {
         .orElse("there is no group or resource '" + group + "'");
   }
 
-  private Reply handleHistoryRequest(Request request) {
-    int limit;
+  private Reply handleJournalRequest(Request request) {
     try {
-      limit = Math.clamp(Integer.parseInt(request.path()), 1, MAX_HISTORY_ENTRIES);
-    } catch (NumberFormatException e) {
-      return Reply.refused(400, "expected /history/NUMBER");
+      return Reply.json(Json.write(lab.readJournal(Json.read(request.body(), JournalQuery.class))));
+    } catch (MalformedMessageException e) {
+      return Reply.refused(400, String.valueOf(e.getMessage()));
     }
-    return Reply.json(Json.write(lab.journal(limit)));
   }
 }

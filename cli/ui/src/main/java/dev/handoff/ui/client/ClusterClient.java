@@ -2,6 +2,8 @@ package dev.handoff.ui.client;
 
 import dev.handoff.controller.explain.PlacementExplanation;
 import dev.handoff.controller.operation.ApplyPreview;
+import dev.handoff.controller.port.JournalPage;
+import dev.handoff.controller.port.JournalQuery;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.events.JournalEntry;
 import dev.handoff.events.OperatorCommand;
@@ -12,9 +14,6 @@ import java.util.Optional;
 
 /** Access to one cluster, in a running lab or an installation. */
 public interface ClusterClient extends AutoCloseable {
-
-  /** The most journal entries that {@link #history} returns. */
-  int MAX_HISTORY = 1_000;
 
   /**
    * Runs a command and returns the controller's reply.
@@ -66,13 +65,22 @@ public interface ClusterClient extends AutoCloseable {
   }
 
   /**
-   * Returns the newest journal entries, oldest first.
+   * Returns the newest journal entries within the query's bounds. {@link JournalSearch} and {@link
+   * RecentEntries} read several pages.
    *
-   * @param limit the maximum number of entries, which is clamped to the range 1 to {@link
-   *     #MAX_HISTORY}
    * @throws ClusterClientException if the cluster is not found, or its journal cannot be read
    */
-  List<JournalEntry> history(int limit) throws ClusterClientException;
+  JournalPage readJournal(JournalQuery query) throws ClusterClientException;
+
+  /**
+   * Returns the newest journal entries, oldest first.
+   *
+   * @param limit the maximum number of entries, as in {@link JournalQuery}
+   * @throws ClusterClientException if the cluster is not found, or its journal cannot be read
+   */
+  default List<JournalEntry> history(int limit) throws ClusterClientException {
+    return readJournal(JournalQuery.newest(limit)).entries();
+  }
 
   /**
    * Explains the placement of a group or a resource's group.

@@ -1,9 +1,9 @@
 package dev.handoff.ui.dashboard;
 
 import dev.handoff.controller.port.Time;
-import dev.handoff.events.JournalEntry;
 import dev.handoff.ui.client.ClusterClient;
 import dev.handoff.ui.client.ClusterClientException;
+import dev.handoff.ui.client.RecentEntries;
 import dev.handoff.ui.status.BeatSnapshot;
 import dev.handoff.ui.status.BeatSnapshot.NodeBeat;
 import dev.handoff.ui.status.ClusterView;
@@ -12,7 +12,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -37,12 +36,6 @@ final class ClusterPoller {
   private static final Duration MAX_STATUS_AGE = Duration.ofSeconds(10);
 
   /**
-   * How long to wait before reading the journal again if it lacks the newest entry. The journal can
-   * briefly lag behind the cluster's record.
-   */
-  private static final Duration JOURNAL_LAG = Duration.ofSeconds(1);
-
-  /**
    * The longest gap between two polls that the heartbeat traces can span. After a longer gap, the
    * traces start over.
    */
@@ -50,16 +43,17 @@ final class ClusterPoller {
 
   private final ClusterClient client;
   private final Time time;
+  private final RecentEntries journal;
   private final Map<String, BeatTrace> beatTraces = new LinkedHashMap<>();
   private DashboardSnapshot lastSnapshot;
   private @Nullable BeatSnapshot beatsAtLastFullRead;
   private long lastFullReadNanos;
-  private List<JournalEntry> journal = List.of();
   private boolean anyGroupMoving;
 
   ClusterPoller(ClusterClient client, Time time) {
     this.client = client;
     this.time = time;
+    this.journal = new RecentEntries(client);
     this.lastSnapshot = DashboardSnapshot.initial(time.now());
   }
 
@@ -121,25 +115,20 @@ final class ClusterPoller {
       return true;
     }
     Duration age = Duration.ofNanos(time.nanos() - lastFullReadNanos);
-    return age.compareTo(MAX_STATUS_AGE) >= 0
-        || age.compareTo(beats.beat().timeout()) >= 0
-        || (newestCachedEntryNumber() < beats.newestEntry() && age.compareTo(JOURNAL_LAG) >= 0);
+    return age.compareTo(MAX_STATUS_AGE) >= 0 || age.compareTo(beats.beat().timeout()) >= 0;
   }
 
   private DashboardState readFullState(BeatSnapshot beats) throws ClusterClientException {
     ClusterView view = client.status();
-    if (newestCachedEntryNumber() != beats.newestEntry()) {
-      journal = client.history(DashboardState.MAX_ENTRIES);
+    if (beatsAtLastFullRead == null || beatsAtLastFullRead.newestEntry() != beats.newestEntry()) {
+      journal.update(client.record(), view.at().minus(DashboardState.WINDOW));
     }
     beatsAtLastFullRead = beats;
     lastFullReadNanos = time.nanos();
 
     anyGroupMoving = view.groups().stream().anyMatch(group -> group.state() == GroupState.MOVING);
-    return DashboardState.of(client.describeLocation(), view, beats.beat(), journal);
-  }
-
-  private long newestCachedEntryNumber() {
-    return journal.isEmpty() ? 0 : journal.getLast().number();
+    return DashboardState.of(
+        client.describeLocation(), view, beats.beat(), journal.entries(), journal.isCut());
   }
 
   private static Duration pollInterval(BeatSnapshot beats) {

@@ -32,9 +32,6 @@ record DashboardState(
 
   static final Duration WINDOW = Duration.ofDays(1);
 
-  /** The maximum number of journal entries that a cluster client returns per call. */
-  static final int MAX_ENTRIES = 1_000;
-
   private static final int MAX_LINES = 300;
 
   DashboardState {
@@ -61,9 +58,10 @@ record DashboardState(
    * Builds the dashboard's data from a cluster's status and journal.
    *
    * @param entries the newest journal entries, oldest first
+   * @param cut whether older entries of the last day are left out
    */
   static DashboardState of(
-      String location, ClusterView view, BeatSpec beat, List<JournalEntry> entries) {
+      String location, ClusterView view, BeatSpec beat, List<JournalEntry> entries, boolean cut) {
     Instant from = view.at().minus(WINDOW);
     List<JournalEntry> shown =
         entries.stream().filter(entry -> entry.at().isAfter(from)).toList().reversed();
@@ -78,7 +76,7 @@ record DashboardState(
             .map(i -> new HandoverSummary(i, i.isFailover(), i.describe()))
             .toList(),
         shown.stream().limit(MAX_LINES).map(DashboardState::toJournalLine).toList(),
-        entries.size() >= MAX_ENTRIES && shown.size() == entries.size());
+        cut);
   }
 
   private static Line toJournalLine(JournalEntry entry) {

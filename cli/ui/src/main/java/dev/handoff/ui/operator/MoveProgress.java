@@ -11,6 +11,7 @@ import dev.handoff.events.JournalEntry;
 import dev.handoff.events.OperatorCommand;
 import dev.handoff.ui.client.ClusterClient;
 import dev.handoff.ui.client.ClusterClientException;
+import dev.handoff.ui.client.JournalSearch;
 import dev.handoff.ui.status.JournalMessages;
 import java.time.Duration;
 import java.time.Instant;
@@ -29,8 +30,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class MoveProgress {
 
-  /** The number of journal entries to read, which is more than the moves of one command produce. */
-  private static final int JOURNAL_READ_LIMIT = 200;
+  /** How long a move can have been under way when its command is repeated. */
+  private static final Duration MAX_MOVE_TIME = Duration.ofHours(1);
 
   /** How long the controller may take to reply to a command. */
   private static final Duration MAX_REPLY_TIME = Duration.ofMinutes(1);
@@ -170,24 +171,28 @@ public final class MoveProgress {
   }
 
   private List<JournalEntry> readEntriesSinceCommand(Instant start) {
+    // Look for an older entry of the command only if we saw a move in progress. A repeated command
+    // that changes nothing writes no entry, so the match could be days old.
+    Instant earliest = start.minus(lastPhases.isEmpty() ? MAX_REPLY_TIME : MAX_MOVE_TIME);
+    JournalSearch search = new JournalSearch(client, earliest);
     try {
-      client.history(JOURNAL_READ_LIMIT).forEach(entry -> entries.put(entry.number(), entry));
+      search.readUntil(Integer.MAX_VALUE, read -> read.stream().anyMatch(this::isCommandEntry));
     } catch (ClusterClientException e) {
       // Report the failed journal read without throwing. The move's outcome is already known, so
       // the read must not change the exit code.
       progressOutput.accept("... the duration of the move cannot be read: " + e.getMessage());
       return List.of();
     }
+    search.entries().forEach(entry -> entries.put(entry.number(), entry));
     return entries.reversed().values().stream()
-        .filter(entry ->
-            entry.details() instanceof ClusterEvent.OperatorActed acted
-                && acted.command().equals(command))
+        .filter(entry -> isCommandEntry(entry) && entry.at().isAfter(earliest))
         .findFirst()
-        // Use the command's journal entry only if it is recent or we saw a move in progress. A
-        // repeated command that changes nothing writes no entry, so the match could be days old.
-        .filter(commandEntry ->
-            !lastPhases.isEmpty() || commandEntry.at().isAfter(start.minus(MAX_REPLY_TIME)))
         .map(commandEntry -> List.copyOf(entries.tailMap(commandEntry.number()).values()))
         .orElse(List.of());
+  }
+
+  private boolean isCommandEntry(JournalEntry entry) {
+    return entry.details() instanceof ClusterEvent.OperatorActed acted
+        && acted.command().equals(command);
   }
 }

@@ -1,8 +1,8 @@
 package dev.handoff.ui.dashboard;
 
 import static dev.handoff.ui.dashboard.SampleViews.NOON;
-import static dev.handoff.ui.dashboard.SampleViews.journal;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertSame;
@@ -10,6 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.handoff.controller.port.Time;
 import dev.handoff.events.ClusterEvent;
+import dev.handoff.events.JournalEntry;
 import dev.handoff.ui.client.ClusterClientException;
 import dev.handoff.ui.status.GroupState;
 import dev.handoff.ui.status.NodeState;
@@ -17,6 +18,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 /** Tests polling cost and error reporting, in virtual time. */
@@ -74,18 +76,53 @@ final class ClusterPollerTest {
   }
 
   @Test
-  void laggingJournalIsReadAgain() {
-    contact.newestEntry = 1;
-    poller.poll();
-    clock.passes(Duration.ofSeconds(1));
-    contact.journal = journal(1, new ClusterEvent.NodeReturned("a"));
+  void entryThatHasNotReachedTheJournalIsShownOnce() {
+    List<JournalEntry> entries = returns(3);
+    contact.newestEntry = 2;
+    contact.journal = List.of(entries.get(1));
+    contact.outbox = entries.subList(0, 2);
+    assertEquals(2, Objects.requireNonNull(poller.poll().state()).journal().size());
 
-    DashboardSnapshot caughtUp = poller.poll();
-    clock.passes(Duration.ofSeconds(1));
-    poller.poll();
+    contact.newestEntry = 3;
+    contact.journal = entries;
+    contact.outbox = List.of();
 
-    assertEquals(1, Objects.requireNonNull(caughtUp.state()).journal().size());
-    assertEquals(2, contact.statuses.get());
+    assertEquals(3, Objects.requireNonNull(poller.poll().state()).journal().size());
+  }
+
+  @Test
+  void onlyNewEntriesAreRead() {
+    contact.newestEntry = 200;
+    contact.journal = returns(200);
+    poller.poll();
+    contact.newestEntry = 201;
+    contact.journal = returns(201);
+
+    DashboardState state = Objects.requireNonNull(poller.poll().state());
+
+    assertEquals(201, state.journal().size());
+    assertEquals(201, contact.entriesRead.get());
+  }
+
+  @Test
+  void dayWithTooManyEntriesIsMarkedAsCut() {
+    contact.newestEntry = 1_000;
+    contact.journal = returns(1_000);
+    assertFalse(Objects.requireNonNull(poller.poll().state()).cut());
+
+    contact.newestEntry = 1_001;
+    contact.journal = returns(1_001);
+
+    assertTrue(Objects.requireNonNull(poller.poll().state()).cut());
+    assertTrue(Objects.requireNonNull(new ClusterPoller(contact, clock).poll().state()).cut());
+  }
+
+  private static List<JournalEntry> returns(int count) {
+    return LongStream.rangeClosed(1, count)
+        .mapToObj(n ->
+            JournalEntry.withoutIncident(
+                "shop", n, NOON.minusSeconds(2_000 - n), new ClusterEvent.NodeReturned("a")))
+        .toList();
   }
 
   @Test

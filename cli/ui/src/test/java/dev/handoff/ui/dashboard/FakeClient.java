@@ -3,6 +3,8 @@ package dev.handoff.ui.dashboard;
 import dev.handoff.controller.explain.PlacementExplanation;
 import dev.handoff.controller.operation.ApplyPreview;
 import dev.handoff.controller.operation.Operations;
+import dev.handoff.controller.port.JournalPage;
+import dev.handoff.controller.port.JournalQuery;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.events.JournalEntry;
 import dev.handoff.events.OperatorCommand;
@@ -24,6 +26,7 @@ public final class FakeClient implements ClusterClient {
 
   volatile ClusterView view = SampleViews.healthy();
   volatile List<JournalEntry> journal = List.of();
+  volatile List<JournalEntry> outbox = List.of();
   volatile String revision = "1";
   volatile long newestEntry;
   volatile @Nullable ClusterClientException failure;
@@ -32,6 +35,7 @@ public final class FakeClient implements ClusterClient {
   final AtomicInteger beatReads = new AtomicInteger();
   final AtomicInteger statuses = new AtomicInteger();
   final AtomicInteger histories = new AtomicInteger();
+  final AtomicInteger entriesRead = new AtomicInteger();
 
   @Override
   public ApplyPreview preview(OperatorCommand command) {
@@ -78,10 +82,12 @@ public final class FakeClient implements ClusterClient {
   }
 
   @Override
-  public List<JournalEntry> history(int limit) throws ClusterClientException {
+  public JournalPage readJournal(JournalQuery query) throws ClusterClientException {
     failIfItShould();
     histories.incrementAndGet();
-    return journal;
+    JournalPage page = query.selectFrom(journal);
+    entriesRead.addAndGet(page.entries().size());
+    return page;
   }
 
   @Override
@@ -96,7 +102,8 @@ public final class FakeClient implements ClusterClient {
 
   @Override
   public ClusterRecord record() {
-    return Operations.create(SampleViews.SPEC, 1, SampleViews.NOON, null);
+    ClusterRecord record = Operations.create(SampleViews.SPEC, 1, SampleViews.NOON, null);
+    return record.withAlerting(record.alerting().withNextEntry(newestEntry + 1).withOutbox(outbox));
   }
 
   @Override

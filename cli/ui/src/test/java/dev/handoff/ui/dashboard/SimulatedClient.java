@@ -8,9 +8,10 @@ import dev.handoff.controller.liveness.Evidence;
 import dev.handoff.controller.operation.ApplyPreview;
 import dev.handoff.controller.port.Addresses.Located;
 import dev.handoff.controller.port.ClusterStore.Reading;
+import dev.handoff.controller.port.JournalPage;
+import dev.handoff.controller.port.JournalQuery;
 import dev.handoff.controller.port.NodeChannel.NodeReading;
 import dev.handoff.controller.record.ClusterRecord;
-import dev.handoff.events.JournalEntry;
 import dev.handoff.events.OperatorCommand;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.ui.client.ClusterClient;
@@ -69,8 +70,8 @@ public record SimulatedClient(SimulatedCluster cluster) implements ClusterClient
   }
 
   @Override
-  public List<JournalEntry> history(int limit) {
-    return cluster.ports().journal().newest(cluster.spec().cluster(), limit);
+  public JournalPage readJournal(JournalQuery query) {
+    return cluster.ports().journal().read(cluster.spec().cluster(), query);
   }
 
   @Override

@@ -1,8 +1,9 @@
 package dev.handoff.controller.memory;
 
 import dev.handoff.controller.port.Journal;
+import dev.handoff.controller.port.JournalPage;
+import dev.handoff.controller.port.JournalQuery;
 import dev.handoff.events.JournalEntry;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -12,10 +13,6 @@ import java.util.TreeSet;
 /** The history of clusters in memory. */
 public class MemoryJournal implements Journal {
 
-  private static final Comparator<JournalEntry> ORDER =
-      Comparator.comparingLong(JournalEntry::number)
-          .thenComparingLong(entry -> entry.at().toEpochMilli());
-
   private final Map<String, SortedSet<JournalEntry>> entries = new HashMap<>();
 
   @Override
@@ -24,9 +21,8 @@ public class MemoryJournal implements Journal {
   }
 
   @Override
-  public synchronized List<JournalEntry> newest(String cluster, int limit) {
-    List<JournalEntry> all = all(cluster);
-    return List.copyOf(all.subList(Math.max(0, all.size() - limit), all.size()));
+  public synchronized JournalPage read(String cluster, JournalQuery query) {
+    return query.selectFrom(all(cluster));
   }
 
   /** Returns the whole history of a cluster, oldest first. */
@@ -35,6 +31,6 @@ public class MemoryJournal implements Journal {
   }
 
   private SortedSet<JournalEntry> entriesOfCluster(String cluster) {
-    return entries.computeIfAbsent(cluster, name -> new TreeSet<>(ORDER));
+    return entries.computeIfAbsent(cluster, name -> new TreeSet<>(JournalQuery.OLDEST_FIRST));
   }
 }

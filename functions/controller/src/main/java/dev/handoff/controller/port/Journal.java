@@ -17,10 +17,20 @@ public interface Journal {
   List<JournalEntry> append(List<JournalEntry> entries);
 
   /**
-   * Reads the newest entries of a cluster, oldest first.
+   * Returns the newest entries of a cluster within the query's bounds. Entries outside the bounds
+   * cost no calls of their own.
    *
-   * @param limit the maximum number of entries, from 1 to 1,000
    * @throws CloudUnavailableException if they cannot be read
    */
-  List<JournalEntry> newest(String cluster, int limit);
+  JournalPage read(String cluster, JournalQuery query);
+
+  /**
+   * Returns the newest entries of a cluster, oldest first.
+   *
+   * @param limit the maximum number of entries, from 1 to {@link JournalQuery#MAX_LIMIT}
+   * @throws CloudUnavailableException if they cannot be read
+   */
+  default List<JournalEntry> newest(String cluster, int limit) {
+    return read(cluster, JournalQuery.newest(limit)).entries();
+  }
 }

@@ -1,6 +1,8 @@
 package dev.handoff.controller.memory;
 
 import dev.handoff.controller.port.CloudUnavailableException;
+import dev.handoff.controller.port.JournalPage;
+import dev.handoff.controller.port.JournalQuery;
 import dev.handoff.events.JournalEntry;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -17,9 +19,9 @@ public final class FaultyJournal extends MemoryJournal {
   }
 
   @Override
-  public synchronized List<JournalEntry> newest(String cluster, int limit) {
+  public synchronized JournalPage read(String cluster, JournalQuery query) {
     requireUp();
-    return super.newest(cluster, limit);
+    return super.read(cluster, query);
   }
 
   /** Makes all calls fail with this reason; null ends the outage. */

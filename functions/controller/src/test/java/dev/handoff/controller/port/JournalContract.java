@@ -2,6 +2,7 @@ package dev.handoff.controller.port;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.JournalEntry;
@@ -31,6 +32,59 @@ public abstract class JournalContract {
 
     assertEquals(entries(cluster, 10, 12), journal().newest(cluster, 3));
     assertEquals(entries(cluster, 1, 12), journal().newest(cluster, 1_000));
+  }
+
+  @Test
+  void pagesHoldEachEntryOnceAndTheLastSaysThatNothingIsLeft() {
+    String cluster = freshName();
+    journal().append(entries(cluster, 1, 6));
+    JournalQuery query = JournalQuery.newest(3);
+
+    JournalPage first = journal().read(cluster, query);
+    JournalPage second = journal().read(cluster, query.withBefore(first.rest()));
+
+    assertEquals(entries(cluster, 4, 6), first.entries());
+    assertTrue(first.isCut());
+    assertEquals(new JournalPage(entries(cluster, 1, 3), null), second);
+  }
+
+  @Test
+  void aQueryEndsAtItsTime() {
+    String cluster = freshName();
+    List<JournalEntry> all = oneEachMinute(cluster, 50);
+    journal().append(all);
+    JournalQuery query = JournalQuery.newest(40).withSince(all.get(10).at());
+
+    assertEquals(new JournalPage(all.subList(10, 50), null), journal().read(cluster, query));
+    assertTrue(journal().read(cluster, query.withLimit(39)).isCut());
+  }
+
+  @Test
+  void aQueryEndsAtItsNumber() {
+    String cluster = freshName();
+    journal().append(entries(cluster, 1, 12));
+    JournalQuery query = JournalQuery.newest(100);
+
+    assertEquals(
+        new JournalPage(entries(cluster, 10, 12), null),
+        journal().read(cluster, query.withAfterNumber(9)));
+    assertEquals(
+        new JournalPage(List.of(), null), journal().read(cluster, query.withAfterNumber(12)));
+  }
+
+  @Test
+  void pagesLoseNothingIfTheControllersClocksDiffer() {
+    String cluster = freshName();
+    List<JournalEntry> all =
+        List.of(entryAt(cluster, 1, 0), entryAt(cluster, 2, 2), entryAt(cluster, 3, 1));
+    journal().append(all);
+    JournalQuery query = JournalQuery.newest(2);
+
+    JournalPage first = journal().read(cluster, query);
+    JournalPage second = journal().read(cluster, query.withBefore(first.rest()));
+
+    assertEquals(all.subList(1, 3), first.entries());
+    assertEquals(all.subList(0, 1), second.entries());
   }
 
   @Test
@@ -109,6 +163,15 @@ public abstract class JournalContract {
     Together.run(List.of(append, append, append, append));
 
     assertEquals(entries(cluster, 1, 5), journal().newest(cluster, 100));
+  }
+
+  private static List<JournalEntry> oneEachMinute(String cluster, int count) {
+    return LongStream.rangeClosed(1, count).mapToObj(n -> entryAt(cluster, n, n)).toList();
+  }
+
+  private static JournalEntry entryAt(String cluster, long number, long minute) {
+    return JournalEntry.withoutIncident(
+        cluster, number, Samples.NOON.plusSeconds(60 * minute), new ClusterEvent.NodeReturned("a"));
   }
 
   private static List<JournalEntry> entries(String cluster, long from, long to) {

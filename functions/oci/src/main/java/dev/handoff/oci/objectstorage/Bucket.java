@@ -194,8 +194,17 @@ public final class Bucket {
 
   /** Lists up to {@code maxObjects} objects under a prefix, in ascending order of name. */
   List<ListedObject> list(String prefix, int maxObjects) {
+    return list(prefix, null, maxObjects);
+  }
+
+  /**
+   * Lists up to {@code maxObjects} objects under a prefix, in ascending order of name.
+   *
+   * @param firstName the lowest name to list, or null to list from the beginning
+   */
+  List<ListedObject> list(String prefix, @Nullable String firstName, int maxObjects) {
     List<ListedObject> listed = new ArrayList<>();
-    String start = null;
+    String start = firstName;
     do {
       ListObjects page = listPage(prefix, start, Math.min(PAGE_SIZE, maxObjects - listed.size()));
       page.getObjects().forEach(each -> listed.add(toListedObject(each)));

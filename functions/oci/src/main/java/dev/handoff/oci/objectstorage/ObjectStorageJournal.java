@@ -2,14 +2,18 @@ package dev.handoff.oci.objectstorage;
 
 import dev.handoff.controller.port.CloudUnavailableException;
 import dev.handoff.controller.port.Journal;
+import dev.handoff.controller.port.JournalPage;
+import dev.handoff.controller.port.JournalQuery;
 import dev.handoff.dispatch.Parallel;
 import dev.handoff.events.JournalEntry;
 import dev.handoff.events.json.Json;
 import dev.handoff.events.json.MalformedMessageException;
 import dev.handoff.oci.objectstorage.Bucket.StoredObject;
-import java.util.Comparator;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * Stores each journal entry as an immutable object. The object names sort newest first, because
@@ -27,8 +31,8 @@ public final class ObjectStorageJournal implements Journal {
 
   private static final long MAX_ENTRY_NUMBER = 9_999_999_999L;
 
-  private static final Comparator<JournalEntry> OLDEST_FIRST =
-      Comparator.comparingLong(JournalEntry::number).thenComparing(JournalEntry::at);
+  /** The end of an entry's object name: its inverted time and its inverted number. */
+  private static final Pattern NAME_END = Pattern.compile("/(\\d{13})-(\\d{10})$");
 
   private final Bucket bucket;
 
@@ -46,26 +50,50 @@ public final class ObjectStorageJournal implements Journal {
    * earlier evaluation, or by an attempt whose response was lost.
    */
   private Optional<JournalEntry> appendIfAbsent(JournalEntry entry) {
-    return bucket.create(objectNameOf(entry), Json.write(entry)).map(tag -> entry);
+    return bucket
+        .create(objectNameOf(entry.cluster(), entry.link()), Json.write(entry))
+        .map(tag -> entry);
   }
 
-  private static String objectNameOf(JournalEntry entry) {
+  private static String objectNameOf(String cluster, JournalEntry.Link entry) {
     return "%s%s/%013d-%010d"
         .formatted(
             PREFIX,
-            entry.cluster(),
+            cluster,
             MAX_EPOCH_MILLIS - entry.at().toEpochMilli(),
             MAX_ENTRY_NUMBER - entry.number());
   }
 
+  /** Returns the number and the time that an object's name holds. */
+  private JournalEntry.Link linkOf(String objectName) {
+    Matcher name = NAME_END.matcher(objectName);
+    if (!name.find()) {
+      throw new CloudUnavailableException(
+          objectName + " in the bucket " + bucket.name() + ": not the name of a journal entry");
+    }
+    return new JournalEntry.Link(
+        MAX_ENTRY_NUMBER - Long.parseLong(name.group(2)),
+        Instant.ofEpochMilli(MAX_EPOCH_MILLIS - Long.parseLong(name.group(1))));
+  }
+
+  /** Selects the entries by their names, and then downloads only those. */
   @Override
-  public List<JournalEntry> newest(String cluster, int limit) {
-    List<String> names =
-        bucket.list(PREFIX + cluster + "/", limit).stream().map(Bucket.ListedObject::name).toList();
-    return Parallel.map(names, this::readEntry).stream()
-        .flatMap(Optional::stream)
-        .sorted(OLDEST_FIRST)
-        .toList();
+  public JournalPage read(String cluster, JournalQuery query) {
+    // A listing includes its start. No name lies between a name and that name with a suffix.
+    String start = query.before() == null ? null : objectNameOf(cluster, query.before()) + "0";
+    // List one name more than is read, to learn whether any are left out.
+    List<String> matching =
+        bucket.list(PREFIX + cluster + "/", start, query.limit() + 1).stream()
+            .map(Bucket.ListedObject::name)
+            .filter(name -> query.reachesBackTo(linkOf(name)))
+            .toList();
+    List<String> names = matching.stream().limit(query.limit()).toList();
+    return new JournalPage(
+        Parallel.map(names, this::readEntry).stream()
+            .flatMap(Optional::stream)
+            .sorted(JournalQuery.OLDEST_FIRST)
+            .toList(),
+        names.size() < matching.size() ? linkOf(names.getLast()) : null);
   }
 
   /**

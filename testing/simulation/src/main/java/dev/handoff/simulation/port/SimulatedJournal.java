@@ -2,6 +2,8 @@ package dev.handoff.simulation.port;
 
 import dev.handoff.controller.port.CloudUnavailableException;
 import dev.handoff.controller.port.Journal;
+import dev.handoff.controller.port.JournalPage;
+import dev.handoff.controller.port.JournalQuery;
 import dev.handoff.events.JournalEntry;
 import dev.handoff.simulation.fault.FaultKind;
 import dev.handoff.simulation.invariant.Fact;
@@ -38,13 +40,12 @@ final class SimulatedJournal implements Journal {
   }
 
   @Override
-  public List<JournalEntry> newest(String cluster, int limit) {
+  public JournalPage read(String cluster, JournalQuery query) {
     SimulatedStore.enter(function, "newest");
     if (function.strikes(FaultKind.JOURNAL_DOWN)) {
       throw unavailable();
     }
-    List<JournalEntry> newest =
-        function.cloud().journal(cluster).descendingSet().stream().limit(limit).toList().reversed();
+    JournalPage newest = query.selectFrom(List.copyOf(function.cloud().journal(cluster)));
     SimulatedStore.leave(function, "newest");
     return newest;
   }

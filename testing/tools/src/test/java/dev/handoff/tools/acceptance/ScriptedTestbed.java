@@ -3,6 +3,8 @@ package dev.handoff.tools.acceptance;
 import dev.handoff.controller.explain.PlacementExplanation;
 import dev.handoff.controller.memory.VirtualTime;
 import dev.handoff.controller.operation.ApplyPreview;
+import dev.handoff.controller.port.JournalPage;
+import dev.handoff.controller.port.JournalQuery;
 import dev.handoff.controller.port.Samples;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.events.Cause;
@@ -133,8 +135,8 @@ final class ScriptedTestbed implements Testbed, ClusterClient {
   }
 
   @Override
-  public List<JournalEntry> history(int limit) {
-    return List.copyOf(journal);
+  public JournalPage readJournal(JournalQuery query) {
+    return query.selectFrom(journal);
   }
 
   @Override

@@ -1,0 +1,24 @@
+package dev.handoff.controller.port;
+
+import dev.handoff.events.JournalEntry;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The answer to a {@link JournalQuery}.
+ *
+ * @param entries the entries, oldest first
+ * @param rest the value for {@link JournalQuery#withBefore} that gives the older entries within the
+ *     query's bounds, or null if there are none
+ */
+public record JournalPage(List<JournalEntry> entries, JournalEntry.@Nullable Link rest) {
+
+  public JournalPage {
+    entries = List.copyOf(entries);
+  }
+
+  /** Returns whether older entries within the query's bounds are left out. */
+  public boolean isCut() {
+    return rest != null;
+  }
+}
