@@ -84,7 +84,7 @@ Parameters:
     Type: String
     Default: "false"
     AllowedValues: ["true", "false"]
-    Description: Six CloudWatch metrics for each cluster, at 0.30 USD a month each - at most 1.80 USD a cluster. See docs/reference/metrics.md.
+    Description: Eight CloudWatch metrics for each cluster, at 0.30 USD a month each - at most 2.40 USD a cluster. See docs/reference/metrics.md.
   MemoryMegabytes:
     Type: Number
     Default: 1024

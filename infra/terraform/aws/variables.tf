@@ -197,8 +197,9 @@ variable "dashboard" {
 
 variable "cluster_metrics" {
   description = <<-EOT
-    Whether to publish six CloudWatch metrics per cluster: moves, time to detect, time to move, unreachable nodes,
-    evaluations, conflicts. Each costs 0.30 USD a month, at most 1.80 USD per cluster. See docs/reference/metrics.md.
+    Whether to publish eight CloudWatch metrics per cluster: moves, time to detect, time to move, unreachable nodes,
+    paged groups, unprotected groups, evaluations, conflicts. Each costs 0.30 USD a month, at most 2.40 USD per
+    cluster. See docs/reference/metrics.md.
   EOT
   type        = bool
   default     = false

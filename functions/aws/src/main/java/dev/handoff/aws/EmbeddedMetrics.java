@@ -66,6 +66,8 @@ record EmbeddedMetrics(Consumer<String> logWriter, Time time) implements Metrics
     line.addCountMetric("Evaluations", metrics.evaluations());
     line.addCountMetric("Conflicts", metrics.conflicts());
     line.addCountMetric("UnreachableNodes", metrics.unreachableNodes());
+    line.addCountMetric("PagedGroups", metrics.pagedGroups());
+    line.addCountMetric("UnprotectedGroups", metrics.unprotectedGroups());
     line.addMoveMetrics(moves.subList(0, firstLineMoves));
     print(line);
     for (int next = firstLineMoves; next < moves.size(); next += MAX_VALUES_PER_LINE) {

@@ -32,6 +32,8 @@ import java.util.Objects;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class EmbeddedMetricsTest {
 
@@ -48,7 +50,7 @@ class EmbeddedMetricsTest {
 
   @Test
   void reportsFailoverTimes() {
-    metrics.publish(new ClusterMetrics("web", 1, 2, 1, List.of(FAILOVER)));
+    metrics.publish(new ClusterMetrics("web", 1, 2, 1, 0, 0, List.of(FAILOVER)));
 
     assertEquals(
         """
@@ -70,7 +72,7 @@ class EmbeddedMetricsTest {
 
   @Test
   void omitsZeroValues() {
-    metrics.publish(new ClusterMetrics("web", 1, 0, 0, List.of()));
+    metrics.publish(new ClusterMetrics("web", 1, 0, 0, 0, 0, List.of()));
 
     assertEquals(List.of("Evaluations"), names(lines.getFirst()));
     checkAll();
@@ -78,7 +80,7 @@ class EmbeddedMetricsTest {
 
   @Test
   void manualMoveHasNoDetectionTime() {
-    metrics.publish(new ClusterMetrics("web", 0, 0, 0, List.of(WISH)));
+    metrics.publish(new ClusterMetrics("web", 0, 0, 0, 0, 0, List.of(WISH)));
 
     assertEquals(List.of("Moves", "TimeToMove"), names(lines.getFirst()));
     checkAll();
@@ -87,7 +89,7 @@ class EmbeddedMetricsTest {
   /** A line may hold a hundred values of a metric. */
   @Test
   void aMetricOfManyValuesTakesSeveralLines() {
-    metrics.publish(new ClusterMetrics("web", 1, 0, 0, Collections.nCopies(250, FAILOVER)));
+    metrics.publish(new ClusterMetrics("web", 1, 0, 0, 0, 0, Collections.nCopies(250, FAILOVER)));
 
     assertEquals(3, lines.size());
     assertEquals(250, lines.stream().mapToInt(line -> parse(line).get("Moves").getAsInt()).sum());
@@ -97,7 +99,7 @@ class EmbeddedMetricsTest {
 
   @Test
   void schemaRejectsInvalidDocuments() {
-    metrics.publish(new ClusterMetrics("web", 1, 0, 0, List.of(FAILOVER)));
+    metrics.publish(new ClusterMetrics("web", 1, 0, 0, 0, 0, List.of(FAILOVER)));
     String good = lines.getFirst();
 
     assertEquals(List.of(), complaints(good));
@@ -178,15 +180,30 @@ class EmbeddedMetricsTest {
   }
 
   @Test
-  void theManualsAlarmReadsAMetricOfAFailover() throws IOException {
-    metrics.publish(new ClusterMetrics("shop", 1, 0, 0, List.of(FAILOVER)));
-    MatchResult alarm =
-        Pattern.compile("(?s)--namespace (\\S+) --metric-name (\\S+).*?Name=(\\w+),Value=(\\w+)")
-            .matcher(Files.readString(Path.of("../../docs/reference/metrics.md")))
-            .results()
-            .findFirst()
-            .orElseThrow();
+  void reportsTheGaugesOfGroups() {
+    metrics.publish(new ClusterMetrics("web", 0, 0, 0, 1, 2, List.of()));
 
+    assertEquals(1, parse(lines.getFirst()).get("PagedGroups").getAsInt());
+    assertEquals(2, parse(lines.getFirst()).get("UnprotectedGroups").getAsInt());
+    checkAll();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"reference/metrics.md, 1", "handbook/notifications.md, 2"})
+  void theManualsAlarmsReadPublishedMetrics(String page, int count) throws IOException {
+    metrics.publish(new ClusterMetrics("shop", 1, 0, 0, 1, 1, List.of(FAILOVER)));
+
+    List<MatchResult> alarms =
+        Pattern.compile("(?s)--namespace (\\S+) --metric-name (\\S+).*?Name=(\\w+),Value=(\\w+)")
+            .matcher(Files.readString(Path.of("../../docs", page)))
+            .results()
+            .toList();
+
+    assertEquals(count, alarms.size());
+    alarms.forEach(this::assertReadsTheFirstLine);
+  }
+
+  private void assertReadsTheFirstLine(MatchResult alarm) {
     JsonObject line = parse(lines.getFirst());
     JsonObject directive =
         line.getAsJsonObject("_aws").getAsJsonArray("CloudWatchMetrics").get(0).getAsJsonObject();

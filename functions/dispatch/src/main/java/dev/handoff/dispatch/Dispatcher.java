@@ -232,7 +232,7 @@ public final class Dispatcher {
         try {
           Outcome outcome = each.getValue().get();
           EvaluationLine.logOutcome(log, cluster, trigger, outcome);
-          collector.recordOutcome(cluster, outcome);
+          collector.recordOutcome(cluster, trigger, outcome);
           outcomes.put(cluster, outcome);
           if (outcome instanceof Outcome.Unavailable unavailable) {
             failures.put(cluster, unavailable.detail());

@@ -43,8 +43,12 @@ public record EvaluationSummary(Map<String, Outcome> outcomes, Map<String, Strin
 
   /** Counts the groups that should be able to fail over but currently cannot. */
   public long groupsUnprotected() {
-    return completedEvaluations()
-        .flatMap(each -> each.record().spec().groups().stream().map(each.serving()::takeover))
+    return completedEvaluations().mapToLong(EvaluationSummary::countUnprotectedGroups).sum();
+  }
+
+  static long countUnprotectedGroups(Outcome.Evaluated cluster) {
+    return cluster.record().spec().groups().stream()
+        .map(cluster.serving()::takeover)
         .filter(takeover -> takeover.obstacle() != null)
         .count();
   }

@@ -2,6 +2,7 @@ package dev.handoff.dispatch;
 
 import dev.handoff.controller.evaluation.Outcome;
 import dev.handoff.controller.evaluation.Ports;
+import dev.handoff.controller.evaluation.Trigger;
 import dev.handoff.controller.port.ClusterStore;
 import dev.handoff.controller.port.Journal;
 import dev.handoff.controller.port.JournalPage;
@@ -33,8 +34,11 @@ final class MetricsCollector {
   }
 
   /** Records the result of an evaluation. */
-  void recordOutcome(String cluster, Outcome outcome) {
+  void recordOutcome(String cluster, Trigger trigger, Outcome outcome) {
     addMetrics(ClusterMetrics.ofEvaluation(cluster, outcome));
+    if (trigger == Trigger.SCHEDULE && outcome instanceof Outcome.Evaluated evaluated) {
+      addMetrics(ClusterMetrics.ofGroups(cluster, evaluated));
+    }
   }
 
   /** Publishes the metrics that are not empty. */

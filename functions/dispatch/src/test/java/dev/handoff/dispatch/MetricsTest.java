@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.handoff.controller.SimulatedCluster;
 import dev.handoff.controller.evaluation.Ports;
 import dev.handoff.controller.evaluation.Trigger;
 import dev.handoff.controller.memory.FaultyAddresses;
@@ -32,6 +33,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** The metrics of an invocation. */
 class MetricsTest {
@@ -65,9 +68,28 @@ class MetricsTest {
 
     assertEquals(
         List.of(
-            new ClusterMetrics("one", 1, 0, 0, List.of()),
-            new ClusterMetrics("two", 1, 0, 0, List.of())),
+            new ClusterMetrics("one", 1, 0, 0, 0, 1, List.of()),
+            new ClusterMetrics("two", 1, 0, 0, 0, 1, List.of())),
         reported);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "serving, SCHEDULE, 0, 0",
+    "failover, SCHEDULE, 0, 1",
+    "stopped-everywhere, SCHEDULE, 1, 1",
+    "stopped-everywhere, BEAT, 0, 0"
+  })
+  void aScheduledRunCountsPagedAndUnprotectedGroups(
+      String scene, Trigger trigger, int paged, int unprotected) {
+    SimulatedCluster cluster = SimulatedCluster.after(scene);
+    cluster.passAMinute();
+
+    new Dispatcher(cluster.ports(), _ -> List.of(), reported::add)
+        .evaluate(Set.of(cluster.spec().cluster()), trigger, log);
+
+    assertEquals(paged, reported.getFirst().pagedGroups());
+    assertEquals(unprotected, reported.getFirst().unprotectedGroups());
   }
 
   @Test
@@ -105,7 +127,7 @@ class MetricsTest {
     watched.remove("one", 1);
     tally.publishTo(reported::add);
 
-    assertEquals(new ClusterMetrics("one", 0, 2, 0, List.of()), reported.getLast());
+    assertEquals(new ClusterMetrics("one", 0, 2, 0, 0, 0, List.of()), reported.getLast());
   }
 
   @Test
@@ -116,7 +138,8 @@ class MetricsTest {
     tally.publishTo(reported::add);
 
     assertEquals(
-        List.of(new ClusterMetrics("one", 0, 0, 0, List.of(new Move(DETECT, MOVE)))), reported);
+        List.of(new ClusterMetrics("one", 0, 0, 0, 0, 0, List.of(new Move(DETECT, MOVE)))),
+        reported);
   }
 
   @Test

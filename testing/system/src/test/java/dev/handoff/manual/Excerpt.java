@@ -95,6 +95,7 @@ public enum Excerpt {
   NAT_BESIDE_FIREWALLD(
       "recipes/nat.md", "## Another firewall on the node", paragraph("# firewalld")),
 
+  PAGER_ALARMS("handbook/notifications.md", "## Page from a CloudWatch alarm", block("sh")),
   AWS_ALARMS("reference/alerts.md", "### On AWS", rows()),
   OCI_ALARMS("reference/alerts.md", "### On Oracle Cloud", rows()),
   UNUSED_AWS_GRANTS("reference/permissions.md", "### Permissions that no test asks for", rows()),
