@@ -123,6 +123,7 @@ nav:
       - Defaults and options of init: reference/init-options.md
       - Status: reference/status.md
       - Doctor: reference/doctor.md
+      - Reports: reference/report.md
       - Dashboard: reference/dashboard.md
       - Alerts and alarms: reference/alerts.md
       - Logs and metrics: reference/metrics.md

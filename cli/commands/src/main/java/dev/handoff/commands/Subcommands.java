@@ -151,14 +151,14 @@ public final class Subcommands {
             StatusCommand.class, () -> new StatusCommand(newTargetOptions(), newTerminalOptions())),
         new Entry(
             HistoryCommand.class,
-            () -> new HistoryCommand(newTargetOptions(), newTerminalOptions())),
+            () -> new HistoryCommand(newTargetOptions(), newTerminalOptions(), time)),
         new Entry(
             ExplainCommand.class,
             () -> new ExplainCommand(newTargetOptions(), newTerminalOptions())),
         new Entry(DoctorCommand.class, () -> new DoctorCommand(newTargetOptions())),
         new Entry(FailcountCommand.class, () -> new FailcountCommand(newTargetOptions())),
         new Entry(DashboardCommand.class, () -> new DashboardCommand(newTargetOptions())),
-        new Entry(ReportCommand.class, () -> new ReportCommand(newTargetOptions())));
+        new Entry(ReportCommand.class, () -> new ReportCommand(newTargetOptions(), time)));
   }
 
   private List<Entry> operatingCommands() {

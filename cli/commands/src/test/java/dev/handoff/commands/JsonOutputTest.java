@@ -12,8 +12,8 @@ import com.google.gson.JsonPrimitive;
 import dev.handoff.config.SpecReader;
 import dev.handoff.config.SpecResult;
 import dev.handoff.controller.evaluation.Operator;
-import dev.handoff.events.ClusterEvent;
-import dev.handoff.events.JournalEntry;
+import dev.handoff.controller.operation.Operations;
+import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.events.json.Json;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -58,9 +58,10 @@ final class JsonOutputTest {
     Path file = Files.writeString(home.resolve("web.yaml"), SPEC);
     specFile = file.toString();
     world = new TestInstallation(home);
-    world.addCluster(assertInstanceOf(SpecResult.Valid.class, SpecReader.read(file)).spec());
-    var applied = new ClusterEvent.SpecApplied(List.of(), "ada", true);
-    world.addToJournal(JournalEntry.withoutIncident("web", 1, Instant.now(), applied));
+    var spec = assertInstanceOf(SpecResult.Valid.class, SpecReader.read(file)).spec();
+    ClusterRecord created = Operations.create(spec, 1, Instant.now(), "ada");
+    world.addCluster(created);
+    created.outbox().forEach(world::addToJournal);
     world.front.function(call -> call.returns(Json.write(new Operator.Reply.Done("applied"))));
   }
 
@@ -85,6 +86,9 @@ final class JsonOutputTest {
           failcount | fail-count | name:string description:string node:string state:string \
           failCount:number threshold:number
           history | spec-applied | number:number cluster:string changes:array by:string created:boolean
+          report --since 1d | availability | cluster:string group:string since:string \
+          served:string planned:string unplanned:string unknown:string unrecorded:string \
+          outages:array unknownTimes:array
           status | status | level:string problems:array cluster:string alerts:array \
           maintenance:boolean nodes:array groups:array addresses:array constraints:array \
           runtimeConstraints:array incidents:array warnings:array location:string

@@ -222,7 +222,9 @@ final class OneTargetTest {
     "150, history --since 2020-01-01T00:00:00Z, older entries are left out",
     "150, history --limit 150 --kind operator-acted, ''",
     "150, history --limit 200, ''",
-    "1200, history --limit 5000, only the newest 1000",
+    "1200, history --limit 5000, ''",
+    "1200, history --limit 1100, older entries are left out",
+    "1200, history --node node-b --since 60d, ''",
     "1200, history --node node-b, only the newest 1000"
   })
   void historySaysWhetherItLeavesEntriesOut(int added, String line, String warning) {

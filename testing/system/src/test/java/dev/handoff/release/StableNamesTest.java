@@ -15,6 +15,7 @@ import dev.handoff.events.json.OmittedIfFalse;
 import dev.handoff.events.spec.Lifetime;
 import dev.handoff.events.spec.Score;
 import dev.handoff.events.text.Kebab;
+import dev.handoff.ui.report.GroupAvailability;
 import dev.handoff.ui.status.ClusterHealth;
 import dev.handoff.ui.status.ClusterView;
 import java.io.IOException;
@@ -64,6 +65,7 @@ class StableNamesTest {
           ClusterHealth.class,
           ClusterHealth.ProblemKind.class,
           PlacementExplanation.class,
+          GroupAvailability.class,
           Check.class);
   private static final Map<Class<?>, String> SCALARS =
       Map.ofEntries(

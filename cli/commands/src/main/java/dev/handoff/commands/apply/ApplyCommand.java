@@ -232,7 +232,7 @@ public final class ApplyCommand extends BaseCommand {
   private String formatPreview(ClusterClient cluster, ClusterSpec spec, ApplyPreview preview) {
     Optional<LastApply> lastApply;
     try {
-      lastApply = LastApply.findInJournal(cluster);
+      lastApply = LastApply.find(cluster);
     } catch (ClusterClientException e) {
       err().println("It is not known who applied the live spec: " + e.getMessage());
       lastApply = Optional.empty();

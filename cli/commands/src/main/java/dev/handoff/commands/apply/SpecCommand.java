@@ -42,7 +42,7 @@ public final class SpecCommand extends BaseCommand {
     try (ClusterClient cluster = connection.open()) {
       ClusterRecord record = cluster.record();
       Optional<String> text = cluster.specText().filter(record::isAppliedFrom);
-      LastApply.findInJournal(cluster)
+      LastApply.find(cluster)
           .ifPresent(last -> err().println(PlainText.line(last.describe(), MAX_LINE_LENGTH)));
       if (text.isEmpty()) {
         err()

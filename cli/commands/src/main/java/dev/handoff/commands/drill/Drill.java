@@ -11,6 +11,7 @@ import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.Lifetime;
 import dev.handoff.ui.client.ClusterClient;
 import dev.handoff.ui.client.ClusterClientException;
+import dev.handoff.ui.client.JournalSearch;
 import dev.handoff.ui.operator.MoveProgress;
 import dev.handoff.ui.status.ClusterView;
 import dev.handoff.ui.status.ClusterView.AddressView;
@@ -281,7 +282,16 @@ public final class Drill {
    */
   private Optional<ClusterEvent.OwnerChanged> findOwnerChange(
       String group, String targetNode, long previousEpoch) throws ClusterClientException {
-    for (JournalEntry entry : client.history(JOURNAL_ENTRIES_TO_SEARCH).reversed()) {
+    JournalSearch search = new JournalSearch(client, null);
+    search.readUntil(
+        JOURNAL_ENTRIES_TO_SEARCH,
+        entries -> findOwnerChangeIn(entries, group, targetNode, previousEpoch).isPresent());
+    return findOwnerChangeIn(search.entries(), group, targetNode, previousEpoch);
+  }
+
+  private static Optional<ClusterEvent.OwnerChanged> findOwnerChangeIn(
+      List<JournalEntry> entries, String group, String targetNode, long previousEpoch) {
+    for (JournalEntry entry : entries.reversed()) {
       if (entry.details() instanceof ClusterEvent.OwnerChanged changed
           && changed.group().equals(group)
           && targetNode.equals(changed.to())

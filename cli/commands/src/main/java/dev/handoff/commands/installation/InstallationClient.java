@@ -16,6 +16,7 @@ import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.dispatch.Parallel;
 import dev.handoff.dispatch.preflight.NetworkFinding;
 import dev.handoff.dispatch.preflight.Preflight;
+import dev.handoff.events.JournalEntry;
 import dev.handoff.events.OperatorCommand;
 import dev.handoff.events.json.Json;
 import dev.handoff.events.json.JsonBuilder;
@@ -29,6 +30,7 @@ import dev.handoff.ui.client.ClusterClientException.Kind;
 import dev.handoff.ui.status.BeatSnapshot;
 import dev.handoff.ui.status.ClusterView;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -302,6 +304,24 @@ public final class InstallationClient implements ClusterClient {
     String cluster = resolveClusterName();
     try {
       return installation.journal().read(cluster, query);
+    } catch (CloudUnavailableException e) {
+      throw new ClusterClientException(String.valueOf(e.getMessage()), false);
+    }
+  }
+
+  @Override
+  public List<JournalEntry> readInterruptions(ClusterRecord record, Instant since)
+      throws ClusterClientException {
+    // Skip the entries in the outbox, because they may not be in the journal yet.
+    JournalEntry.Link link = record.alerting().lastInterruption();
+    for (JournalEntry entry : record.outbox().reversed()) {
+      link = entry.link().equals(link) ? entry.previous() : link;
+    }
+    if (link == null || link.at().isBefore(since)) {
+      return List.of();
+    }
+    try {
+      return installation.journal().readLinked(record.spec().cluster(), link, since);
     } catch (CloudUnavailableException e) {
       throw new ClusterClientException(String.valueOf(e.getMessage()), false);
     }

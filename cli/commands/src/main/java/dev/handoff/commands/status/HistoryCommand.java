@@ -4,23 +4,23 @@ import dev.handoff.commands.connection.TargetOptions;
 import dev.handoff.commands.connection.TargetOptions.NoControllerException;
 import dev.handoff.config.Suggestion;
 import dev.handoff.controller.port.JournalQuery;
+import dev.handoff.controller.port.Time;
 import dev.handoff.events.JournalEntry;
 import dev.handoff.events.json.JsonBuilder;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.NodeSpec;
-import dev.handoff.events.text.Durations;
 import dev.handoff.ui.BaseCommand;
 import dev.handoff.ui.ExitCode;
 import dev.handoff.ui.InvalidInputException;
 import dev.handoff.ui.TerminalOptions;
 import dev.handoff.ui.client.ClusterClient;
 import dev.handoff.ui.client.ClusterClientException;
+import dev.handoff.ui.client.JournalSearch;
 import dev.handoff.ui.status.HistoryText;
 import dev.handoff.ui.status.JournalFilter;
 import dev.handoff.ui.text.JsonLine;
-import java.time.Duration;
 import java.time.Instant;
-import java.time.format.DateTimeParseException;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.Iterator;
@@ -41,7 +41,11 @@ import picocli.CommandLine.Option;
     footer = "handoff history --group web --since 12h")
 public final class HistoryCommand extends BaseCommand {
 
-  private static final int MAX_HISTORY = JournalQuery.MAX_LIMIT;
+  /**
+   * The most entries that a filter searches without {@code --since}. On Oracle Cloud each costs a
+   * call, whether it matches or not.
+   */
+  private static final int MAX_SEARCHED = 1_000;
 
   @Mixin private final TargetOptions connection;
 
@@ -72,9 +76,7 @@ public final class HistoryCommand extends BaseCommand {
   @Option(
       names = "--since",
       paramLabel = "WHEN",
-      description =
-          "Show only entries after this point in time. Give an age such as 30m, 12h or 7d,"
-              + " or a time such as 2026-01-31T12:00:00Z.")
+      description = "Show only entries after this point in time. " + SinceOption.SYNTAX)
   private @Nullable String since;
 
   @Option(names = "--json", description = "Print one JSON object per line.")
@@ -90,7 +92,10 @@ public final class HistoryCommand extends BaseCommand {
 
   @Mixin private final TerminalOptions terminal;
 
-  public HistoryCommand(TargetOptions connection, TerminalOptions terminal) {
+  private final Time time;
+
+  public HistoryCommand(TargetOptions connection, TerminalOptions terminal, Time time) {
+    this.time = time;
     this.connection = connection;
     this.terminal = terminal;
   }
@@ -98,22 +103,21 @@ public final class HistoryCommand extends BaseCommand {
   @Override
   public Integer call()
       throws NoControllerException, ClusterClientException, InvalidInputException {
-    Instant now = Instant.now();
+    Instant now = time.now();
     List<JournalEntry> shown;
     try (ClusterClient controller = connection.open()) {
       JournalFilter filter = buildJournalFilter(controller, now);
-      // Read one entry more than is shown, to learn whether any are left out.
-      int toRead = filter.isEmpty() ? Math.min(limit, MAX_HISTORY - 1) + 1 : MAX_HISTORY;
-      List<JournalEntry> found = controller.history(toRead);
-      ClusterSpec spec = readSpecIfAny(controller, found);
-      requireKnownGroupAndNode(spec, found);
-      List<JournalEntry> matching = found.stream().filter(filter::matches).toList();
+      JournalSearch search = new JournalSearch(controller, filter.since());
+      List<JournalEntry> matching = findMatching(search, filter);
+      requireKnownGroupAndNode(readSpecIfAny(controller), search);
       shown = matching.subList(Math.max(0, matching.size() - limit), matching.size());
-      if (shown.size() < matching.size()) {
-        err().println("older entries are left out; --limit shows up to " + MAX_HISTORY);
-      } else if (found.size() >= MAX_HISTORY
-          && (filter.since() == null || found.getFirst().at().isAfter(filter.since()))) {
-        err().println("only the newest " + MAX_HISTORY + " entries were searched");
+      if (shown.size() < matching.size() || (search.isCut() && !filter.isSelective())) {
+        err().println("older entries are left out; a higher --limit shows them");
+      } else if (search.isCut()) {
+        err()
+            .printf(
+                "only the newest %d entries were searched; --since searches further back%n",
+                search.entries().size());
       }
     }
     if (json) {
@@ -125,16 +129,37 @@ public final class HistoryCommand extends BaseCommand {
     return ExitCode.DONE;
   }
 
+  /** Returns the newest matching entries, oldest first. There may be more than are shown. */
+  private List<JournalEntry> findMatching(JournalSearch search, JournalFilter filter)
+      throws ClusterClientException {
+    // Only a further match tells whether a selective filter leaves entries out.
+    long wanted = filter.isSelective() ? limit + 1L : limit;
+    long mostSearched = since == null ? Math.max(MAX_SEARCHED, wanted) : Long.MAX_VALUE;
+    List<JournalEntry> matching = new ArrayList<>();
+    int searched = 0;
+    while (search.isCut() && matching.size() < wanted && searched < mostSearched) {
+      // Let the pages of a selective filter grow, so that rare matches take few round trips.
+      long size = Math.max(wanted - matching.size(), filter.isSelective() ? searched : 0);
+      List<JournalEntry> page =
+          search.readPage(
+              Math.clamp(Math.min(size, mostSearched - searched), 1, JournalQuery.MAX_LIMIT));
+      searched += page.size();
+      page.stream().filter(filter::matches).forEach(matching::add);
+    }
+    matching.sort(JournalQuery.OLDEST_FIRST);
+    return matching;
+  }
+
   /**
    * Returns the cluster's spec, or null if only the journal can be read. Warns if only the journal
    * is left, as after {@code destroy}, and fails if there is neither.
    */
-  private @Nullable ClusterSpec readSpecIfAny(ClusterClient controller, List<JournalEntry> journal)
+  private @Nullable ClusterSpec readSpecIfAny(ClusterClient controller)
       throws ClusterClientException {
     try {
       return controller.record().spec();
     } catch (ClusterClientException e) {
-      if (journal.isEmpty()) {
+      if (controller.history(1).isEmpty()) {
         throw e;
       }
       if (e.isRefused()) {
@@ -148,8 +173,13 @@ public final class HistoryCommand extends BaseCommand {
    * Refuses a name that is neither in the spec nor in the journal. The journal may have entries
    * about a group or a node that has been removed from the spec.
    */
-  private void requireKnownGroupAndNode(@Nullable ClusterSpec spec, List<JournalEntry> journal)
+  private void requireKnownGroupAndNode(@Nullable ClusterSpec spec, JournalSearch search)
       throws InvalidInputException {
+    List<JournalEntry> journal = search.entries();
+    String entries = "the journal" + (since == null ? "" : " since " + since);
+    if (search.isCut()) {
+      entries = "the newest " + journal.size() + " entries";
+    }
     if (group != null
         && journal.stream()
             .noneMatch(new JournalFilter(Set.of(group), null, Set.of(), null)::matches)) {
@@ -157,7 +187,7 @@ public final class HistoryCommand extends BaseCommand {
           "group or resource",
           group,
           spec == null ? List.of() : spec.groupAndResourceNames(),
-          journal);
+          entries);
     }
     if (node != null
         && journal.stream().noneMatch(new JournalFilter(Set.of(), node, Set.of(), null)::matches)) {
@@ -165,16 +195,13 @@ public final class HistoryCommand extends BaseCommand {
           "node",
           node,
           spec == null ? List.of() : spec.nodes().stream().map(NodeSpec::name).toList(),
-          journal);
+          entries);
     }
   }
 
-  private static void requireInSpec(
-      String what, String name, List<String> names, List<JournalEntry> journal)
+  private static void requireInSpec(String what, String name, List<String> names, String entries)
       throws InvalidInputException {
     if (!names.contains(name)) {
-      String entries =
-          journal.size() < MAX_HISTORY ? "the journal" : "the newest " + MAX_HISTORY + " entries";
       throw new InvalidInputException(
           names.isEmpty()
               ? "there is no %s '%s' in %s".formatted(what, name, entries)
@@ -199,7 +226,7 @@ public final class HistoryCommand extends BaseCommand {
         selectedGroupAndResourceNames(controller),
         node,
         Set.copyOf(kinds),
-        since == null ? null : parseSince(since, now));
+        since == null ? null : SinceOption.parse(since, now));
   }
 
   /**
@@ -223,20 +250,6 @@ public final class HistoryCommand extends BaseCommand {
       }
     }
     return Collections.unmodifiableSet(names);
-  }
-
-  private static Instant parseSince(String text, Instant now) throws InvalidInputException {
-    Duration ago = Durations.parse(text);
-    if (ago != null) {
-      return now.minus(ago);
-    }
-    try {
-      return Instant.parse(text);
-    } catch (DateTimeParseException e) {
-      throw new InvalidInputException(
-          "--since %s: %s; or a UTC timestamp such as 2026-01-31T12:00:00Z"
-              .formatted(text, Durations.ALLOWED));
-    }
   }
 
   private static JsonBuilder toJsonLine(JournalEntry entry) {

@@ -9,6 +9,7 @@ import dev.handoff.events.JournalEntry;
 import dev.handoff.events.OperatorCommand;
 import dev.handoff.ui.status.BeatSnapshot;
 import dev.handoff.ui.status.ClusterView;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
@@ -80,6 +81,19 @@ public interface ClusterClient extends AutoCloseable {
    */
   default List<JournalEntry> history(int limit) throws ClusterClientException {
     return readJournal(JournalQuery.newest(limit)).entries();
+  }
+
+  /**
+   * Returns the entries that {@link dev.handoff.controller.history.Interruptions} needs besides the
+   * record, back to a time. The result may hold other entries too.
+   *
+   * @throws ClusterClientException if the journal cannot be read
+   */
+  default List<JournalEntry> readInterruptions(ClusterRecord record, Instant since)
+      throws ClusterClientException {
+    JournalSearch search = new JournalSearch(this, since);
+    search.readBackTo(since);
+    return search.entries();
   }
 
   /**

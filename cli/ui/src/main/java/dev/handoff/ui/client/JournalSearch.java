@@ -68,7 +68,8 @@ public final class JournalSearch {
     if (exhausted) {
       return List.of();
     }
-    JournalPage page = client.readJournal(new JournalQuery(limit, since, 0, rest));
+    JournalPage page =
+        client.readJournal(JournalQuery.newest(limit).withSince(since).withBefore(rest));
     entries.addAll(page.entries());
     entries.sort(JournalQuery.OLDEST_FIRST);
     rest = page.rest();

@@ -3,21 +3,27 @@ package dev.handoff.ui.report;
 import dev.handoff.controller.alert.Alerts;
 import dev.handoff.controller.history.Handover;
 import dev.handoff.controller.history.HandoverFinder;
+import dev.handoff.controller.history.Interruption;
+import dev.handoff.controller.history.Interruptions;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.events.Alert;
 import dev.handoff.events.JournalEntry;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.ui.client.ClusterClient;
 import dev.handoff.ui.client.ClusterClientException;
+import dev.handoff.ui.client.JournalSearch;
 import dev.handoff.ui.status.ClusterView;
+import java.time.Instant;
 import java.util.List;
-import java.util.stream.Stream;
+import java.util.Objects;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The data of a handover report.
  *
  * @param location the cluster's location, for display
+ * @param outage the outage during which the handover took place, or null if none is recorded
  * @param view the cluster at report time
  * @param excerpt the related journal entries
  * @param alerts the alerts that are reconstructed from those entries, without the cluster's state
@@ -25,11 +31,10 @@ import org.jspecify.annotations.Nullable;
 public record HandoverReport(
     String location,
     Handover handover,
+    @Nullable Interruption outage,
     ClusterView view,
     IncidentExcerpt excerpt,
     List<Alert> alerts) {
-
-  private static final int MAX_ENTRIES = 1_000;
 
   public HandoverReport {
     alerts = List.copyOf(alerts);
@@ -48,22 +53,60 @@ public record HandoverReport(
       throws ClusterClientException {
     ClusterRecord record = client.record();
     ClusterSpec spec = record.spec();
-    List<JournalEntry> journal = client.history(MAX_ENTRIES);
     String groupName = group == null ? null : resolveGroupName(spec, group);
+    // A move is the answer only if no failover matches, unless the epoch leaves no choice.
+    boolean isUnique = epoch != null && (groupName != null || spec.groups().size() == 1);
+    JournalSearch search = new JournalSearch(client, null);
+    search.readUntil(
+        Integer.MAX_VALUE,
+        entries ->
+            findHandover(entries, groupName, epoch)
+                .filter(found -> isUnique || found.isFailover())
+                .isPresent());
     Handover handover =
-        HandoverFinder.findLatest(HandoverFinder.findAll(journal), groupName, epoch)
-            .orElseThrow(
-                () -> new ClusterClientException(notFoundMessage(groupName, epoch, journal), true));
-    IncidentExcerpt excerpt = IncidentExcerpt.of(handover, journal, spec);
+        findHandover(search.entries(), groupName, epoch)
+            .orElseThrow(() -> new ClusterClientException(notFoundMessage(groupName, epoch), true));
     ClusterView view = client.status();
+    Interruption outage = findOutage(handover, record, search.entries(), view.at());
+    search.readBackTo(IncidentExcerpt.earliestStart(handover, outage));
+    IncidentExcerpt excerpt = IncidentExcerpt.of(handover, outage, search.entries(), spec);
     return new HandoverReport(
         client.describeLocation(),
         handover,
+        outage,
         view,
         excerpt,
         excerpt.entries().stream()
             .flatMap(entry -> Alerts.forPastEntry(entry, record).stream())
             .toList());
+  }
+
+  private static Optional<Handover> findHandover(
+      List<JournalEntry> entries, @Nullable String group, @Nullable Long epoch) {
+    return HandoverFinder.findLatest(HandoverFinder.findAll(entries), group, epoch);
+  }
+
+  /**
+   * Returns the last outage that overlaps a handover, or null if there is none.
+   *
+   * @param entries all journal entries since the handover began
+   */
+  private static @Nullable Interruption findOutage(
+      Handover handover, ClusterRecord record, List<JournalEntry> entries, Instant now) {
+    Instant ended = Objects.requireNonNullElse(handover.ended(), Instant.MAX);
+    return new Interruptions(record, entries, now)
+        .of(handover.group()).reversed().stream()
+            .filter(each -> each.kind() != Interruption.Kind.UNKNOWN)
+            .filter(each -> each.since().isBefore(ended))
+            .filter(each -> each.until() == null || each.until().isAfter(handover.begun()))
+            .findFirst()
+            .orElse(null);
+  }
+
+  /** Returns whether the handover's times run from a fault, and not from a request. */
+  boolean followsFault() {
+    return handover.isFailover()
+        || (outage != null && outage.kind() == Interruption.Kind.UNPLANNED);
   }
 
   private static String resolveGroupName(ClusterSpec spec, String groupOrResource)
@@ -73,21 +116,15 @@ public record HandoverReport(
         .name();
   }
 
-  private static String notFoundMessage(
-      @Nullable String group, @Nullable Long epoch, List<JournalEntry> journal) {
-    String what =
-        Stream.of(
-                "no handover" + (group == null ? "" : " of " + group),
-                epoch == null ? "" : " with epoch " + epoch)
-            .reduce("", String::concat);
-    return journal.size() < MAX_ENTRIES
-        ? "the journal has " + what
-        : "the newest " + MAX_ENTRIES + " journal entries have " + what;
+  private static String notFoundMessage(@Nullable String group, @Nullable Long epoch) {
+    return "the journal has no handover"
+        + (group == null ? "" : " of " + group)
+        + (epoch == null ? "" : " with epoch " + epoch);
   }
 
   /** Returns the default file name. */
   public String fileName() {
-    String name = "handoff-%s-%s-%d".formatted(view.cluster(), handover.group(), handover.epoch());
-    return name.replaceAll("[^A-Za-z0-9_-]", "_") + ".html";
+    return Html.toFileName(
+        "handoff-%s-%s-%d".formatted(view.cluster(), handover.group(), handover.epoch()));
   }
 }

@@ -65,7 +65,20 @@ public final class Html {
 
   /** Appends a table of text cells. */
   public Html appendTable(List<String> headers, List<List<String>> rows) {
-    appendRaw("<table>\n<thead><tr>");
+    return appendRaw("<table>\n").appendRows(headers, rows);
+  }
+
+  /**
+   * Appends a table whose last column holds a sentence. The other cells stay on one line, and a
+   * phone shows the sentence below them.
+   */
+  Html appendEventTable(List<String> headers, List<List<String>> rows) {
+    return appendRaw("<table class=\"events\">\n").appendRows(headers, rows);
+  }
+
+  /** Appends the content and the end of a table. */
+  private Html appendRows(List<String> headers, List<List<String>> rows) {
+    appendRaw("<thead><tr>");
     headers.forEach(cell -> appendRaw("<th scope=\"col\">").appendText(cell).appendRaw("</th>"));
     appendRaw("</tr></thead>\n<tbody>\n");
     for (List<String> row : rows) {
@@ -84,6 +97,11 @@ public final class Html {
       appendRaw("<td>").appendText(pair.getLast()).appendRaw("</td></tr>\n");
     }
     return appendRaw("</tbody>\n</table>\n");
+  }
+
+  /** Returns the name of an HTML file, with only characters that are safe in any file system. */
+  static String toFileName(String name) {
+    return name.replaceAll("[^A-Za-z0-9_-]", "_") + ".html";
   }
 
   /** Escapes text for elements and quoted attributes. */

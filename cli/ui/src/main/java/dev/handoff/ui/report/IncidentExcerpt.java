@@ -2,6 +2,7 @@ package dev.handoff.ui.report;
 
 import dev.handoff.controller.history.Handover;
 import dev.handoff.controller.history.HandoverFinder;
+import dev.handoff.controller.history.Interruption;
 import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.JournalEntry;
 import dev.handoff.events.spec.ClusterSpec;
@@ -10,6 +11,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,8 +22,8 @@ import org.jspecify.annotations.Nullable;
 record IncidentExcerpt(List<JournalEntry> entries) {
 
   /**
-   * How far before the handover the excerpt may start. Older entries are not considered causes of
-   * the handover.
+   * How far before the handover the excerpt may start if no fault is recorded. Older entries are
+   * not considered causes of the handover.
    */
   static final Duration WINDOW_BEFORE = Duration.ofHours(1);
 
@@ -38,15 +40,22 @@ record IncidentExcerpt(List<JournalEntry> entries) {
   /**
    * Selects the journal entries that relate to a handover.
    *
+   * @param outage the handover's outage, or null if none is recorded
    * @param journal the journal entries to select from, oldest first
    */
-  static IncidentExcerpt of(Handover handover, List<JournalEntry> journal, ClusterSpec spec) {
-    Instant from = excerptStartTime(handover, journal);
+  static IncidentExcerpt of(
+      Handover handover,
+      @Nullable Interruption outage,
+      List<JournalEntry> journal,
+      ClusterSpec spec) {
+    Instant from =
+        findFault(handover, outage)
+            .orElseGet(() -> startWithoutFault(handover, journal).plusNanos(1));
     Instant end = handover.ended();
     Instant until = end == null ? Instant.MAX : end.plus(WINDOW_AFTER);
     List<JournalEntry> selected = new ArrayList<>();
     for (JournalEntry entry : journal) {
-      boolean inTime = entry.at().isAfter(from) && !entry.at().isAfter(until);
+      boolean inTime = !entry.at().isBefore(from) && !entry.at().isAfter(until);
       if (inTime && isRelevantToHandover(handover, entry.details(), spec)) {
         if (startsLaterHandoverOfGroup(handover, entry)) {
           break; // Stop at the group's next handover, which has its own report.
@@ -57,11 +66,24 @@ record IncidentExcerpt(List<JournalEntry> entries) {
     return new IncidentExcerpt(selected);
   }
 
+  /** Returns the time back to which {@link #of} needs the journal. */
+  static Instant earliestStart(Handover handover, @Nullable Interruption outage) {
+    return findFault(handover, outage).orElse(handover.begun().minus(WINDOW_BEFORE));
+  }
+
+  /** Returns the start of an unplanned outage, unless the handover began before it. */
+  private static Optional<Instant> findFault(Handover handover, @Nullable Interruption outage) {
+    return Optional.ofNullable(outage)
+        .filter(each -> each.kind() == Interruption.Kind.UNPLANNED)
+        .map(Interruption::since)
+        .filter(since -> !since.isAfter(handover.begun()));
+  }
+
   /**
-   * Returns the start of the excerpt: the end of the group's previous handover, but at most an hour
-   * before this handover.
+   * Returns the time after which the excerpt starts if no fault is recorded: the end of the group's
+   * previous handover, but at most an hour before this handover.
    */
-  private static Instant excerptStartTime(Handover handover, List<JournalEntry> journal) {
+  private static Instant startWithoutFault(Handover handover, List<JournalEntry> journal) {
     Instant earliest = handover.begun().minus(WINDOW_BEFORE);
     return HandoverFinder.findAll(journal).stream()
         .filter(previous -> previous.group().equals(handover.group()))

@@ -1,6 +1,7 @@
 package dev.handoff.ui.report;
 
 import dev.handoff.controller.history.Handover;
+import dev.handoff.controller.history.Interruption;
 import dev.handoff.controller.serving.ServiceStatus;
 import dev.handoff.events.Alert;
 import dev.handoff.events.Cause;
@@ -13,6 +14,7 @@ import dev.handoff.ui.text.Timestamps;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -52,15 +54,21 @@ public final class ReportPage {
   private void appendHeader(String title) {
     html.appendRaw("<p class=\"kind\">").appendText(describeHandoverKind() + " report");
     html.appendRaw("</p>\n").appendElement("h1", title).appendElement("p", summarizeHandover());
-    html.appendNameValueTable(
-        List.of(
-            List.of("Cluster", report.view().cluster() + ", " + report.location()),
-            List.of("Group and epoch", handover.group() + ", " + handover.epoch()),
-            List.of("Cause", handover.cause().describe()),
+    List<List<String>> facts =
+        new ArrayList<>(
             List.of(
-                "From, to",
-                nodeNameOrNobody(handover.from()) + " → " + nodeNameOrNobody(handover.to())),
-            List.of("Outcome", Kebab.of(handover.outcome()).replace('-', ' ')),
+                List.of("Cluster", report.view().cluster() + ", " + report.location()),
+                List.of("Group and epoch", handover.group() + ", " + handover.epoch()),
+                List.of("Cause", handover.cause().describe()),
+                List.of(
+                    "From, to",
+                    nodeNameOrNobody(handover.from()) + " → " + nodeNameOrNobody(handover.to())),
+                List.of("Outcome", Kebab.of(handover.outcome()).replace('-', ' '))));
+    if (report.outage() instanceof Interruption outage) {
+      facts.add(List.of("Outage", describeOutage(outage)));
+    }
+    facts.addAll(
+        List.of(
             List.of("Decided at", Timestamps.iso(handover.begun())),
             List.of("Written at", Timestamps.iso(report.view().at())),
             List.of(
@@ -68,6 +76,21 @@ public final class ReportPage {
                 Optional.ofNullable(report.view().availability().get(handover.group()))
                     .map(ServiceStatus::describe)
                     .orElse("the group was removed"))));
+    html.appendNameValueTable(facts);
+  }
+
+  private String describeOutage(Interruption outage) {
+    Instant until = outage.until();
+    String kind = Kebab.of(outage.kind());
+    return until == null
+        ? "%s, since %s, and not over at report time"
+            .formatted(kind, Timestamps.iso(outage.since()))
+        : "%s, %s, from %s to %s"
+            .formatted(
+                kind,
+                AvailabilityText.formatDuration(Duration.between(outage.since(), until)),
+                Timestamps.iso(outage.since()),
+                Timestamps.iso(until));
   }
 
   private String describeHandoverKind() {
@@ -129,7 +152,7 @@ public final class ReportPage {
         " It was served there %s after the %s."
             .formatted(
                 TimeText.formatDuration(timing.total()),
-                handover.isFailover() ? "fault" : "request");
+                report.followsFault() ? "fault" : "request");
     return detected + addresses + served;
   }
 
@@ -140,7 +163,7 @@ public final class ReportPage {
       return;
     }
     html.appendElement("h2", "How long it took");
-    html.appendRaw(new DurationChart(timing).renderSvg());
+    html.appendRaw(new DurationChart(timing).renderHtml());
     html.appendTable(
         List.of("Step", "Begins", "Takes"),
         List.of(
@@ -157,23 +180,33 @@ public final class ReportPage {
                 "decision",
                 TimeText.formatDuration(timing.serve())),
             List.of(
-                handover.isFailover() ? "Fault → served again" : "Request → served",
-                handover.isFailover() ? "the fault" : "the request",
+                report.followsFault() ? "Fault → served again" : "Request → served",
+                report.followsFault() ? "the fault" : "the request",
                 TimeText.formatDuration(timing.total()))));
   }
 
   private void appendTimelineSection() {
+    List<Moment> moments = new ArrayList<>();
+    if (report.outage() instanceof Interruption outage) {
+      moments.add(new Moment(outage.since(), "the outage of " + outage.group() + " began"));
+    }
+    report
+        .excerpt()
+        .entries()
+        .forEach(e -> moments.add(new Moment(e.at(), JournalMessages.describe(e))));
     html.appendElement("h2", "What happened");
-    html.appendTable(
+    html.appendEventTable(
         List.of("Time (UTC)", "From the decision", "What"),
-        report.excerpt().entries().stream()
-            .map(e ->
+        moments.stream()
+            .sorted(Comparator.comparing(Moment::at))
+            .map(each ->
                 List.of(
-                    Timestamps.iso(e.at()),
-                    formatOffsetFromDecision(e.at()),
-                    JournalMessages.describe(e)))
+                    Timestamps.iso(each.at()), formatOffsetFromDecision(each.at()), each.text()))
             .toList());
   }
+
+  /** A row of the timeline. */
+  private record Moment(Instant at, String text) {}
 
   private String formatOffsetFromDecision(Instant at) {
     Duration offset = Duration.between(handover.begun(), at);

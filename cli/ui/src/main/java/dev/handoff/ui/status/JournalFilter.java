@@ -50,9 +50,9 @@ public record JournalFilter(
         .toList();
   }
 
-  /** Returns whether the filter has no criteria, so that every entry matches. */
-  public boolean isEmpty() {
-    return names.isEmpty() && node == null && kinds.isEmpty() && since == null;
+  /** Returns whether the filter has a criterion other than the time. */
+  public boolean isSelective() {
+    return !names.isEmpty() || node != null || !kinds.isEmpty();
   }
 
   /** Returns whether the entry meets all criteria of this filter. */

@@ -6,10 +6,15 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.handoff.controller.SimulatedCluster;
 import dev.handoff.controller.TestRecords;
+import dev.handoff.controller.port.JournalPage;
 import dev.handoff.controller.port.Time;
+import dev.handoff.events.JournalEntry;
 import dev.handoff.events.OperatorCommand;
+import dev.handoff.ui.client.ClusterClient;
 import dev.handoff.ui.client.ClusterClientException;
 import dev.handoff.ui.dashboard.SimulatedClient;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -40,6 +45,34 @@ class MoveProgressTest {
     assertEquals(
         List.of("web moved node-a -> node-b in 2 s"),
         run(OperatorCommand.Move.ordinary("httpd", null, null)));
+  }
+
+  @Test
+  void aMoveReadsTheJournalOnlyBackToItsCommand() throws ClusterClientException {
+    for (int i = 0; i < 20; i++) {
+      run(OperatorCommand.Move.ordinary("web", i % 2 == 0 ? "node-b" : "node-a", null));
+    }
+    var client = new SimulatedClient(cluster);
+    List<JournalEntry> read = new ArrayList<>();
+    InvocationHandler recorder =
+        (_, method, args) -> {
+          Object result = method.invoke(client, args);
+          if (result instanceof JournalPage page) {
+            read.addAll(page.entries());
+          }
+          return result;
+        };
+    var recorded =
+        (ClusterClient)
+            Proxy.newProxyInstance(
+                getClass().getClassLoader(), new Class<?>[] {ClusterClient.class}, recorder);
+    var progress =
+        new MoveProgress(recorded, OperatorCommand.Move.ordinary("web", "node-b", null), _ -> {});
+
+    progress.sendCommand();
+    progress.await(new BeatTime(cluster), MoveOutcome.NO_LIMIT);
+
+    assertEquals(8, read.size());
   }
 
   @Test

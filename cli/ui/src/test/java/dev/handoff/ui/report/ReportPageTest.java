@@ -11,6 +11,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.handoff.controller.alert.Alerts;
 import dev.handoff.controller.history.Handover;
 import dev.handoff.controller.history.HandoverFinder;
+import dev.handoff.controller.history.Interruption;
 import dev.handoff.controller.operation.Operations;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.events.Cause;
@@ -21,8 +22,10 @@ import dev.handoff.ui.dashboard.SampleViews;
 import java.io.ByteArrayInputStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import javax.xml.parsers.DocumentBuilderFactory;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 final class ReportPageTest {
@@ -95,9 +98,32 @@ final class ReportPageTest {
   }
 
   @Test
-  void isSelfContained() throws Exception {
-    String html = ReportPage.renderHtml(report(JOURNAL));
+  void beginsAtTheFaultOfARecordedOutage() {
+    List<JournalEntry> journal =
+        journal(
+            9000, new ClusterEvent.NodeReturned("a"),
+            7200, failed("a"),
+            60, begun("a", "b", 4),
+            59, changed("a", "b", 4));
+    Instant fault = journal.get(1).at();
+    var outage =
+        new Interruption(
+            "web", Interruption.Kind.UNPLANNED, fault, journal.getLast().at(), null, "");
 
+    HandoverReport report = report(journal, outage);
+
+    assertEquals(journal.subList(1, 4), report.excerpt().entries());
+    String html = ReportPage.renderHtml(report);
+    assertTrue(html.contains("<td>unplanned, 1 h 59 min 1 s, from 2026-01-01T10:00:00.000Z"), html);
+    assertTrue(html.contains("<td>the outage of web began</td>"), html);
+  }
+
+  @Test
+  void isSelfContained() throws Exception {
+    assertSelfContained(ReportPage.renderHtml(report(JOURNAL)));
+  }
+
+  static void assertSelfContained(String html) throws Exception {
     for (String outside :
         List.of("<script", "<link", "src=", "href=", "url(", "@import", "http:", "https:")) {
       assertFalse(html.replace("http-equiv", "").contains(outside), outside);
@@ -122,12 +148,17 @@ final class ReportPageTest {
   }
 
   private static HandoverReport report(List<JournalEntry> journal) {
+    return report(journal, null);
+  }
+
+  private static HandoverReport report(List<JournalEntry> journal, @Nullable Interruption outage) {
     Handover handover =
         HandoverFinder.findLatest(HandoverFinder.findAll(journal), "web", 4L).orElseThrow();
-    IncidentExcerpt excerpt = IncidentExcerpt.of(handover, journal, SPEC);
+    IncidentExcerpt excerpt = IncidentExcerpt.of(handover, outage, journal, SPEC);
     return new HandoverReport(
         "a test",
         handover,
+        outage,
         SampleViews.healthy(),
         excerpt,
         excerpt.entries().stream().flatMap(e -> Alerts.forPastEntry(e, RECORD).stream()).toList());

@@ -111,17 +111,19 @@ public final class DynamoDbJournal implements Journal {
     int size = query.since() == null ? JournalQuery.MAX_LIMIT + 1 : FIRST_REQUEST_SIZE;
     do {
       // Ask for one item more than is returned, to learn whether any are left out.
-      size = Math.min(size, query.limit() + 1 - newestFirst.size());
+      int wanted = query.limit() + 1 - newestFirst.size();
+      // Items that are too new must be read as well, and their number is not known.
+      size = Math.min(size, query.until() == null ? wanted : JournalQuery.MAX_LIMIT);
       QueryResponse response = queryNewestFirst(cluster, query.afterNumber(), start, size);
       boolean endReached = response.lastEvaluatedKey().isEmpty();
       for (var item : response.items()) {
-        if (query.reachesBackTo(linkOf(item))) {
+        JournalEntry.Link link = linkOf(item);
+        endReached |= !query.reachesBackTo(link);
+        if (query.matches(link)) {
           if (newestFirst.size() == query.limit()) {
             return new JournalPage(newestFirst.reversed(), newestFirst.getLast().link());
           }
           newestFirst.add(parseEntry(item));
-        } else {
-          endReached = true;
         }
       }
       start = endReached ? null : response.lastEvaluatedKey();

@@ -1,6 +1,8 @@
 package dev.handoff.controller.port;
 
 import dev.handoff.events.JournalEntry;
+import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 
 /** The append-only history of clusters. */
@@ -23,6 +25,23 @@ public interface Journal {
    * @throws CloudUnavailableException if they cannot be read
    */
   JournalPage read(String cluster, JournalQuery query);
+
+  /**
+   * Returns, in any order, the entries to which a link and their {@linkplain JournalEntry#previous
+   * links} lead, back to a time. The result may hold other entries too, if that takes fewer calls.
+   *
+   * @throws CloudUnavailableException if they cannot be read
+   */
+  default List<JournalEntry> readLinked(String cluster, JournalEntry.Link newest, Instant since) {
+    JournalQuery query = JournalQuery.newest(JournalQuery.MAX_LIMIT).withSince(since);
+    JournalPage page = read(cluster, query);
+    List<JournalEntry> entries = new ArrayList<>(page.entries());
+    while (page.isCut()) {
+      page = read(cluster, query.withBefore(page.rest()));
+      entries.addAll(page.entries());
+    }
+    return entries;
+  }
 
   /**
    * Returns the newest entries of a cluster, oldest first.

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.JournalEntry;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
@@ -57,6 +58,43 @@ public abstract class JournalContract {
 
     assertEquals(new JournalPage(all.subList(10, 50), null), journal().read(cluster, query));
     assertTrue(journal().read(cluster, query.withLimit(39)).isCut());
+  }
+
+  @Test
+  void aQueryBeginsAtItsTime() {
+    String cluster = freshName();
+    List<JournalEntry> all = oneEachMinute(cluster, 50);
+    journal().append(all);
+    JournalQuery query =
+        JournalQuery.newest(2).withSince(all.get(2).at()).withUntil(all.get(4).at());
+
+    JournalPage first = journal().read(cluster, query);
+    JournalPage second = journal().read(cluster, query.withBefore(first.rest()));
+
+    assertEquals(all.subList(3, 5), first.entries());
+    assertEquals(new JournalPage(all.subList(2, 3), null), second);
+  }
+
+  @Test
+  void linksAreFollowedBackToATime() {
+    String cluster = freshName();
+    JournalEntry tooOld = entryAt(cluster, 1, 1);
+    JournalEntry older = entryAt(cluster, 2, 2).withPrevious(tooOld.link());
+    JournalEntry newer = entryAt(cluster, 4, 4).withPrevious(older.link());
+    journal().append(List.of(tooOld, older, newer));
+
+    List<JournalEntry> linked = journal().readLinked(cluster, newer.link(), older.at());
+
+    assertEquals(Set.of(older, newer), Set.copyOf(linked));
+  }
+
+  @Test
+  void aLinkToAnExpiredEntryIsNoError() {
+    String cluster = freshName();
+    JournalEntry kept = entryAt(cluster, 2, 2).withPrevious(entryAt(cluster, 1, 1).link());
+    journal().append(List.of(kept));
+
+    assertEquals(List.of(kept), journal().readLinked(cluster, kept.link(), Samples.NOON));
   }
 
   @Test

@@ -10,6 +10,7 @@ import dev.handoff.events.json.Json;
 import dev.handoff.events.json.MalformedMessageException;
 import dev.handoff.oci.objectstorage.Bucket.StoredObject;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -33,6 +34,12 @@ public final class ObjectStorageJournal implements Journal {
 
   /** The end of an entry's object name: its inverted time and its inverted number. */
   private static final Pattern NAME_END = Pattern.compile("/(\\d{13})-(\\d{10})$");
+
+  /**
+   * The size of the first listing of a query that ends at a time or a number. Such a query usually
+   * needs only a few names.
+   */
+  private static final int FIRST_LISTING_SIZE = 32;
 
   private final Bucket bucket;
 
@@ -79,14 +86,7 @@ public final class ObjectStorageJournal implements Journal {
   /** Selects the entries by their names, and then downloads only those. */
   @Override
   public JournalPage read(String cluster, JournalQuery query) {
-    // A listing includes its start. No name lies between a name and that name with a suffix.
-    String start = query.before() == null ? null : objectNameOf(cluster, query.before()) + "0";
-    // List one name more than is read, to learn whether any are left out.
-    List<String> matching =
-        bucket.list(PREFIX + cluster + "/", start, query.limit() + 1).stream()
-            .map(Bucket.ListedObject::name)
-            .filter(name -> query.reachesBackTo(linkOf(name)))
-            .toList();
+    List<String> matching = listMatchingNames(cluster, query);
     List<String> names = matching.stream().limit(query.limit()).toList();
     return new JournalPage(
         Parallel.map(names, this::readEntry).stream()
@@ -97,8 +97,57 @@ public final class ObjectStorageJournal implements Journal {
   }
 
   /**
+   * Lists the names within a query's bounds, newest first. If entries are left out, the result has
+   * more names than the query's limit.
+   */
+  private List<String> listMatchingNames(String cluster, JournalQuery query) {
+    String start = null;
+    if (query.before() != null) {
+      start = nameAfter(objectNameOf(cluster, query.before()));
+    } else if (query.until() != null) {
+      start = objectNameOf(cluster, new JournalEntry.Link(MAX_ENTRY_NUMBER, query.until()));
+    }
+    boolean isBounded = query.since() != null || query.afterNumber() > 0;
+    int size = Math.min(query.limit() + 1, isBounded ? FIRST_LISTING_SIZE : Integer.MAX_VALUE);
+    List<String> matching = new ArrayList<>();
+    while (size > 0) {
+      List<String> names =
+          bucket.list(PREFIX + cluster + "/", start, size).stream()
+              .map(Bucket.ListedObject::name)
+              .toList();
+      List<String> found = names.stream().filter(name -> query.matches(linkOf(name))).toList();
+      matching.addAll(found);
+      if (found.size() < size) {
+        break;
+      }
+      start = nameAfter(names.getLast());
+      size = query.limit() + 1 - matching.size();
+    }
+    return matching;
+  }
+
+  /** Returns the start of a listing that continues after a name. A listing includes its start. */
+  private static String nameAfter(String objectName) {
+    return objectName + "0";
+  }
+
+  /** Follows the links, because each holds an object's name. This needs no listing. */
+  @Override
+  public List<JournalEntry> readLinked(String cluster, JournalEntry.Link newest, Instant since) {
+    List<JournalEntry> entries = new ArrayList<>();
+    JournalEntry.Link link = newest;
+    while (link != null
+        && !link.at().isBefore(since)
+        && readEntry(objectNameOf(cluster, link)).orElse(null) instanceof JournalEntry entry) {
+      entries.add(entry);
+      link = entry.previous();
+    }
+    return entries;
+  }
+
+  /**
    * Reads a journal entry. Returns empty if the bucket's lifecycle rule has deleted the entry since
-   * it was listed.
+   * it was listed or linked.
    */
   private Optional<JournalEntry> readEntry(String objectName) {
     Optional<StoredObject> stored = bucket.get(objectName);

@@ -8,12 +8,14 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.handoff.controller.port.CloudUnavailableException;
 import dev.handoff.controller.port.Journal;
 import dev.handoff.controller.port.JournalContract;
+import dev.handoff.controller.port.JournalQuery;
 import dev.handoff.controller.port.Samples;
 import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.JournalEntry;
 import dev.handoff.testing.oci.Fault;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -59,6 +61,16 @@ class ObjectStorageJournalTest extends JournalContract {
         test.storage.names(TestBucket.NAME).stream()
             .filter(name -> name.startsWith("journal/" + cluster + "/"))
             .toList());
+  }
+
+  @Test
+  void oneNewEntryOfALongJournalTakesOneListingAndOneRead() {
+    String cluster = freshName();
+    journal.append(LongStream.rangeClosed(1, 50).mapToObj(n -> later(cluster, n)).toList());
+
+    journal.read(cluster, JournalQuery.newest(JournalQuery.MAX_LIMIT).withAfterNumber(49));
+
+    assertEquals(2, test.oci.faults().calls(request -> request.has("GET", cluster)).size());
   }
 
   @Test

@@ -75,7 +75,8 @@ final class ScriptedTestbed implements Testbed, ClusterClient {
             List.of("route"),
             detection,
             SECOND,
-            SECOND, null);
+            SECOND,
+            null);
     journal.add(JournalEntry.withoutIncident("acceptance", number, time.now(), changed));
   }
 
