@@ -20,6 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
@@ -203,6 +204,20 @@ final class HandoffTest {
   @Test
   void aClosedPipeCausesNoMessage() {
     assertEquals("", inAShell("--help | true").output());
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "restart, sudo systemctl restart UNIT",
+    "stop, target-role: stopped",
+    "start, handoff online NODE",
+    "stauts, Did you mean 'handoff status'?",
+    "resync, lists the commands"
+  })
+  void anUnknownCommandExplainsTheWayAndDoesNotSuggestDestroy(String command, String hint) {
+    String message = refused(command, "web");
+
+    assertTrue(message.contains(hint) && !message.contains("destroy"), message);
   }
 
   private Program.Result inAShell(String arguments) {

@@ -5,6 +5,7 @@ import dev.handoff.controller.port.Addresses.Place;
 import dev.handoff.events.ResourceReport;
 import dev.handoff.events.spec.ClusterOption;
 import dev.handoff.events.spec.ClusterSpec;
+import dev.handoff.events.spec.Fencing;
 import dev.handoff.events.spec.OutsideCheck;
 import dev.handoff.events.spec.Service;
 import java.time.Duration;
@@ -35,6 +36,7 @@ public final class SimulatedCluster {
           case "outside-check-passed" -> checkedFromOutside(true);
           case "outside-check-blocked" -> checkedFromOutside(false);
           case "serving" -> TestCluster.serving(Specs.twoNodes().spec());
+          case "fenced" -> TestCluster.serving(Specs.twoNodes().fence(Fencing.STOP).spec());
           case "routed" -> TestCluster.serving(SourceCheckTest.ROUTED.spec());
           case "at-the-gateway" -> FallbackTest.atTheGateway();
           case "two-copies" -> withTwoCopies();
@@ -63,6 +65,11 @@ public final class SimulatedCluster {
   public void report(String node, ResourceReport report) {
     cluster.node(node).reports(report);
     cluster.node(node).beat();
+  }
+
+  /** Lets every stop of the group web fail on a node. */
+  public void failStops(String node) {
+    cluster.node(node).cannotStop("web");
   }
 
   /** Lets a node publish this value of a probe. */

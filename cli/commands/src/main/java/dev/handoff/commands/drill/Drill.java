@@ -257,6 +257,7 @@ public final class Drill {
     progress.sendCommand();
     long deadlineNanos = time.nanos() + timeout.toNanos();
     progress.await(time, timeout);
+    progress.describePowerOffs().forEach(phaseListener);
     // Poll for the move's journal entry, because the controller writes the journal only after the
     // cluster's record already shows the move.
     while (true) {

@@ -246,6 +246,35 @@ final class InitCommandTest {
     assertEquals(1, written.openChoices().size());
   }
 
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        AWS + "--address elastic-ip",
+        "--cloud aws --from-pacemaker ../../docs/samples/crm.txt"
+      })
+  void eachSpecNamesTheCopiedSchemaForEditors(String options) throws Exception {
+    init(options);
+    init("--add-cluster api --node c,d --address elastic-ip --service nginx");
+
+    String prefix = "# yaml-language-server: $schema=";
+    for (Path directory : List.of(folder, folder.resolve("clusters/api"))) {
+      String line =
+          Files.readAllLines(directory.resolve("cluster.yaml")).stream()
+              .filter(it -> it.startsWith(prefix))
+              .findFirst()
+              .orElseThrow();
+      String schema = Files.readString(directory.resolve(line.substring(prefix.length())));
+      assertTrue(schema.contains("\"self-fencing\""), line);
+    }
+  }
+
+  @Test
+  void severalServicesAreSaidToMoveTogether() throws Exception {
+    init(AWS + "--address elastic-ip --service scheduler");
+
+    assertTrue(out.toString().contains("haproxy and scheduler are in one group"), out::toString);
+  }
+
   @Test
   void anImportNamesTheCommandsThatItAllows(@TempDir Path elsewhere) throws Exception {
     String sample = Files.readString(Path.of("../../docs/samples/crm.txt"));

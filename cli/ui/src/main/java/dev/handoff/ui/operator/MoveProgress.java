@@ -17,11 +17,14 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -40,6 +43,7 @@ public final class MoveProgress {
   private final OperatorCommand command;
   private final Consumer<String> progressOutput;
   private final Map<String, String> lastPhases = new HashMap<>();
+  private final Set<ClusterEvent.NodePoweredOff> powerOffs = new LinkedHashSet<>();
 
   /**
    * The journal entries seen so far, by entry number. They are collected from both the journal and
@@ -85,7 +89,8 @@ public final class MoveProgress {
   }
 
   /**
-   * Waits for the command to succeed, and returns a line for each group that has moved or stopped.
+   * Waits for the command to succeed, and returns a line for each group that has moved or stopped,
+   * and for each node that was powered off.
    *
    * @throws ClusterClientException if {@link MoveOutcome} reports a failure. After a rollback, the
    *     message's last line gives the group's location and the elapsed time
@@ -160,6 +165,7 @@ public final class MoveProgress {
         // error message could end with "moved a -> b" although b has since failed.
         case ClusterEvent.OwnerChanged changed when succeeded || changed.cause().isFailure() ->
             results.put(changed.group(), Alerts.describeResult(entry, changed));
+        case ClusterEvent.NodePoweredOff off -> powerOffs.add(off);
         case ClusterEvent.GroupStopped stopped ->
             results.put(stopped.group(), JournalMessages.describe(entry));
         case ClusterEvent.GroupPartiallyActive part ->
@@ -167,7 +173,12 @@ public final class MoveProgress {
         default -> {}
       }
     }
-    return List.copyOf(results.values());
+    return Stream.concat(results.values().stream(), describePowerOffs().stream()).toList();
+  }
+
+  /** Returns a line for each node that Handoff powered off during the last {@link #await}. */
+  public List<String> describePowerOffs() {
+    return powerOffs.stream().map(ClusterEvent.NodePoweredOff::describe).toList();
   }
 
   private List<JournalEntry> readEntriesSinceCommand(Instant start) {

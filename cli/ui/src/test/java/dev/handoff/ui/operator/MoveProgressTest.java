@@ -13,6 +13,7 @@ import dev.handoff.events.OperatorCommand;
 import dev.handoff.ui.client.ClusterClient;
 import dev.handoff.ui.client.ClusterClientException;
 import dev.handoff.ui.dashboard.SimulatedClient;
+import dev.handoff.ui.status.StatusText;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
@@ -73,6 +74,23 @@ class MoveProgressTest {
     progress.await(new BeatTime(cluster), MoveOutcome.NO_LIMIT);
 
     assertEquals(8, read.size());
+  }
+
+  @Test
+  void aPowerOffIsReportedByTheCommandAndThenByTheStatus() throws ClusterClientException {
+    SimulatedCluster fenced = SimulatedCluster.after("fenced");
+    fenced.failStops("node-a");
+    var client = new SimulatedClient(fenced);
+    var progress = new MoveProgress(client, STANDBY, _ -> {});
+    progress.sendCommand();
+
+    List<String> results = progress.await(new BeatTime(fenced), MoveOutcome.NO_LIMIT);
+
+    String sentence =
+        "Handoff powered node-a off, because it could not stop web; it stays off until you start it: aws ec2 start-instances --instance-ids i-node-a";
+    assertEquals(sentence, results.getLast());
+    String status = String.join("\n", StatusText.lines(client.status()));
+    assertTrue(status.contains(sentence) && status.contains("POWERED OFF by Handoff"), status);
   }
 
   @Test

@@ -68,15 +68,19 @@ record GroupFacts(
         : null;
   }
 
-  /** Returns the time before this evaluation in which an outage could have gone unnoticed. */
+  /**
+   * Returns the time before this evaluation, or before the outage that it finds, in which an outage
+   * could have gone unnoticed.
+   */
   Optional<Gap> findUnwatchedTime(@Nullable Onset onset) {
     return EvaluationGap.findLastRun(decided)
-        .flatMap(thisRun -> EvaluationGap.findStart(stored, thisRun))
+        .map(thisRun -> onset == null ? thisRun : earlier(thisRun, onset.since()))
+        .flatMap(until -> EvaluationGap.findStart(stored, until))
         .map(since -> new Gap(since, Why.NO_EVALUATIONS))
         .or(() ->
             owner()
-                .findUnwatchedSince()
-                .filter(_ -> onset != null && !wasDown())
+                .findStartOfFailedHeartbeats()
+                .filter(since -> onset != null && since.isBefore(onset.since()) && !wasDown())
                 .map(since -> new Gap(since, Why.NO_HEARTBEATS)));
   }
 
@@ -108,7 +112,11 @@ record GroupFacts(
   }
 
   private Onset findOnset(String reason) {
-    Phase.Handover handover = assignment().phase().handoverUnderWay();
+    // The group may have been served until this decision completed the handover that stops it.
+    Phase.Handover handover =
+        (assignment().phase() instanceof Phase.Stopped ? stored.group(group.name()) : assignment())
+            .phase()
+            .handoverUnderWay();
     OwnerFault owner = owner();
     Cause fault = owner.findCause().orElse(null);
     boolean isFailover = handover != null && handover.cause().isFailure();

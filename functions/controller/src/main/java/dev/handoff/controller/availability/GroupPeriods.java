@@ -9,7 +9,6 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Takes one group from the period that the record has to the one that an evaluation finds.
@@ -46,7 +45,7 @@ final class GroupPeriods {
     Onset onset = blind == null ? facts.findOnset() : null;
     facts
         .findUnwatchedTime(onset)
-        .filter(gap -> period.unknown() == null && !hasLastedThrough(gap, onset))
+        .filter(_ -> period.unknown() == null)
         .ifPresent(gap -> beginUnknownTime(gap.since(), gap.why()));
     if (blind != null) {
       beginUnknownTime(now, blind);
@@ -78,10 +77,6 @@ final class GroupPeriods {
       }
       case LOST_THE_GROUP -> period = period.withDown(down.withUnheardSince(null));
     }
-  }
-
-  private static boolean hasLastedThrough(GroupFacts.Gap gap, @Nullable Onset onset) {
-    return onset != null && !onset.since().isAfter(gap.since());
   }
 
   private void beginOrContinueOutage(Onset onset) {

@@ -90,10 +90,17 @@ record OwnerFault(
    */
   Optional<Instant> findStart() {
     Beat beat = lastBeat();
-    if (beat != null && hasRebooted(beat) && !isSilent()) {
-      return Optional.of(now.minus(beat.uptime()));
+    if (beat == null || isSilent() || !hasRebooted(beat)) {
+      return findUnheardSince();
     }
-    return findUnheardSince();
+    // The new boot has overwritten the last heartbeat. A peer would have reported a long silence
+    // before that. Without one, the owner was last known to work when a heartbeat was recorded.
+    LastBeat recorded = stored.node(beat.node()).lastBeat();
+    return Optional.of(
+        hasWatchingPeer() || recorded == null || recorded.boot().equals(beat.boot())
+            ? now.minus(beat.uptime())
+            : limitClockError(
+                Objects.requireNonNullElse(recorded.sent(), recorded.since()), recorded));
   }
 
   /** Returns the time of a silent owner's last heartbeat, if no peer has been watching it. */
@@ -107,31 +114,16 @@ record OwnerFault(
   }
 
   /**
-   * Returns when the owner was last known to work, if its fault may have begun at any time since.
-   * That is so if it has rebooted with no peer to notice, or could not report for a while.
+   * Returns when the controller last heard the owner, if its heartbeats have failed for a while
+   * since. A fault that it reports now may have begun at any time in between.
    */
-  Optional<Instant> findUnwatchedSince() {
-    Beat beat = lastBeat();
-    if (beat == null || isSilent()) {
-      return Optional.empty();
-    }
-    NodeRecord node = stored.node(beat.node());
-    LastBeat recorded = node.lastBeat();
-    if (recorded == null) {
-      return Optional.empty();
-    }
-    if (hasRebooted(beat)) {
-      return hasWatchingPeer()
-          ? Optional.empty()
-          : Optional.of(
-              limitClockError(
-                  Objects.requireNonNullElse(recorded.sent(), recorded.since()), recorded));
-    }
-    Long firstFailed = beat.beacon().firstFailedBeat();
-    if (firstFailed == null || !node.isFirstAfterGap(beat)) {
-      return Optional.empty();
-    }
-    return Optional.of(recorded.since());
+  Optional<Instant> findStartOfFailedHeartbeats() {
+    return liveness
+        .heartbeatOf(assignment().owner())
+        .filter(beat -> !isSilent() && !hasRebooted(beat))
+        .filter(beat -> stored.node(beat.node()).isFirstAfterGap(beat))
+        .map(beat -> stored.node(beat.node()).lastBeat())
+        .map(LastBeat::since);
   }
 
   Fate fate() {

@@ -18,7 +18,8 @@ public record PowerOff(
 
   /** Returns whether the node has sent no heartbeat from a later boot. */
   public boolean isAboutLastBootOf(NodeRecord node) {
-    return node.lastBeat() == null || node.lastBeat().boot().equals(boot);
+    LastBeat last = node.lastBeat();
+    return last == null || last.isMalformed() || last.boot().equals(boot);
   }
 
   public PowerOff withConfirmation() {

@@ -162,6 +162,13 @@ class PreflightTest {
   }
 
   @Test
+  void anUntaggedInstanceCannotBePoweredOff() {
+    tags.put("i-1", "");
+
+    assertNull(only("so the function may not power it off", EIP).culprit());
+  }
+
+  @Test
   void theResourceOfAnotherInstallationIsCertainlyWrong() {
     tags.put("eipalloc-1", "test");
 

@@ -262,7 +262,7 @@ final class Simulation {
       // Committed a moment ago.
       queue.runUntil(queue.nowNanos() + TimeLimits.MAX_ALERT_DELIVERY_TIME.toNanos());
     }
-    scenario.specs().forEach(spec -> cloud.readReport(spec.cluster()));
+    scenario.specs().forEach(spec -> FinalReport.read(cloud, spec.cluster()));
     history.end();
   }
 

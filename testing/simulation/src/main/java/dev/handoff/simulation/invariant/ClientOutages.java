@@ -4,9 +4,11 @@ import dev.handoff.events.spec.GroupSpec;
 import dev.handoff.events.spec.OutsideCheck;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /** Collects the times in which a client got no answer for a reason that a check could see. */
 public final class ClientOutages {
@@ -18,6 +20,9 @@ public final class ClientOutages {
   private final Map<String, Outage> openByAddress = new HashMap<>();
   private final Map<String, Long> outsideCheckFailedNanos = new HashMap<>();
 
+  /** The outside checks whose last result on a working node was a pass. */
+  private final Set<String> trustedChecks = new HashSet<>();
+
   public void observe(Fact fact, GroundTruth truth, long nowNanos) {
     switch (fact) {
       case Fact.RequestUnanswered request when isVisible(request, truth, nowNanos) ->
@@ -27,9 +32,7 @@ public final class ClientOutages {
               (open, _) -> new Outage(open.group(), open.address(), open.fromNanos(), nowNanos));
       case Fact.RequestUnanswered request -> end(request.address());
       case Fact.OutageEnded outage -> end(outage.address());
-      case Fact.OutsideCheckRan check when check.passed() ->
-          outsideCheckFailedNanos.remove(check.group());
-      case Fact.OutsideCheckRan check -> outsideCheckFailedNanos.put(check.group(), nowNanos);
+      case Fact.OutsideCheckRan check -> observeCheck(check, nowNanos);
       default -> {}
     }
   }
@@ -41,11 +44,26 @@ public final class ClientOutages {
     return all;
   }
 
+  private void observeCheck(Fact.OutsideCheckRan check, long nowNanos) {
+    String target = check.group() + " on " + check.node();
+    outsideCheckFailedNanos.remove(check.group());
+    if (check.passed()) {
+      trustedChecks.add(target);
+    } else if (check.wouldServeClients()) {
+      trustedChecks.remove(target);
+    } else if (trustedChecks.contains(target)) {
+      outsideCheckFailedNanos.put(check.group(), nowNanos);
+    }
+  }
+
   private void end(String address) {
     Optional.ofNullable(openByAddress.remove(address)).ifPresent(ended::add);
   }
 
-  /** Only an outside check sees dropped traffic, and only while another node runs that check. */
+  /**
+   * Only an outside check sees dropped traffic, and only while another node runs it. A check that
+   * fails anyway sees nothing.
+   */
   private boolean isVisible(Fact.RequestUnanswered request, GroundTruth truth, long nowNanos) {
     if (request.undetectable() || !request.trafficDropped()) {
       return !request.undetectable();
@@ -55,6 +73,6 @@ public final class ClientOutages {
         truth.initialSpec().group(request.group()).map(GroupSpec::outside).orElse(null);
     return check != null
         && failedNanos != null
-        && nowNanos - failedNanos <= check.maxDetectionTime().toNanos();
+        && nowNanos - failedNanos <= check.interval().plus(check.timeout()).toNanos();
   }
 }

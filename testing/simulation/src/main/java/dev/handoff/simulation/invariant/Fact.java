@@ -1,7 +1,6 @@
 package dev.handoff.simulation.invariant;
 
 import dev.handoff.controller.evaluation.Trigger;
-import dev.handoff.controller.history.Interruptions;
 import dev.handoff.events.Alert;
 import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.JournalEntry;
@@ -292,11 +291,17 @@ public sealed interface Fact {
   }
 
   /**
-   * An operator has asked for the availability report, at the end of the simulation.
+   * An operator has read a group's availability report, at the end of the simulation.
    *
-   * @param interruptions the times that the report does not count as served
+   * @param knownSinceNanos the time from which the report claims to know
+   * @param entries the times that it does not count as served, oldest first
    */
-  record ReportRead(String cluster, Interruptions interruptions) implements Fact {
+  record ReportRead(String cluster, String group, long knownSinceNanos, List<Entry> entries)
+      implements Fact {
+
+    /** An outage or an unknown time. If it is not over, it ends at the maximum of a long. */
+    public record Entry(long fromNanos, long toNanos, boolean unknown, String description) {}
+
     @Override
     public @Nullable String line() {
       return null;

@@ -1,20 +1,16 @@
 package dev.handoff.simulation.invariant;
 
-import dev.handoff.controller.history.Interruption;
-import dev.handoff.controller.history.Interruptions;
-import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.GroupSpec;
 import dev.handoff.simulation.fault.Fault;
 import dev.handoff.simulation.fault.FaultKind;
 import dev.handoff.simulation.invariant.ClientOutages.Outage;
-import dev.handoff.simulation.port.Cloud;
+import dev.handoff.simulation.invariant.Fact.ReportRead;
+import dev.handoff.simulation.invariant.Fact.ReportRead.Entry;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Checks invariant 19: the availability report counts no outage of a client as served. After a
@@ -35,7 +31,10 @@ final class OutageRecorded implements Invariant {
           FaultKind.SERVICE_AILS);
 
   /** How long the controller may be blind before the manual calls that time unknown. */
-  private static final Duration TWO_SCHEDULED_RUNS = Duration.ofSeconds(130);
+  private static final long TWO_SCHEDULED_RUNS_NANOS = Duration.ofSeconds(130).toNanos();
+
+  /** How long a time that a wrong clock has stored can lie ahead of another wrong clock. */
+  private static final long WRONG_CLOCK_EFFECT_NANOS = Duration.ofMinutes(20).toNanos();
 
   private final ClientOutages clients = new ClientOutages();
   private final List<Fault> faults = new ArrayList<>();
@@ -50,76 +49,62 @@ final class OutageRecorded implements Invariant {
     clients.observe(fact, truth, violations.nowNanos());
     switch (fact) {
       case Fact.FaultBegan began -> faults.add(began.fault());
-      case Fact.ReportRead(_, Interruptions report) ->
-          clients.all().forEach(outage -> check(outage, report, truth, violations));
+      case ReportRead report ->
+          clients.all().stream()
+              .filter(outage -> outage.group().equals(report.group()))
+              .forEach(outage -> check(outage, report, truth, violations));
       default -> {}
     }
   }
 
-  private void check(
-      Outage outage, Interruptions report, GroundTruth truth, Violations violations) {
-    ClusterSpec spec = truth.initialSpec();
-    GroupSpec group = spec.group(outage.group()).orElseThrow();
-    long knownNanos = report.knownSince(group.name()).map(it -> nanosOf(it)).orElse(Long.MAX_VALUE);
-    long tolerance = TimeLimits.recordTolerance(spec, group).toNanos();
-    if (outage.toNanos() - Math.max(knownNanos, outage.fromNanos()) <= tolerance) {
+  private void check(Outage outage, ReportRead report, GroundTruth truth, Violations violations) {
+    GroupSpec group = truth.initialSpec().group(outage.group()).orElseThrow();
+    long tolerance = TimeLimits.recordTolerance(truth.initialSpec(), group).toNanos();
+    long fromNanos = Math.max(report.knownSinceNanos(), outage.fromNanos());
+    if (outage.toNanos() - fromNanos <= tolerance) {
       return;
     }
-    List<Interruption> entries =
-        report.of(group.name()).stream()
-            .filter(it -> nanosOf(it.since()) <= outage.toNanos() && endOf(it) > outage.fromNanos())
+    List<Entry> entries =
+        report.entries().stream()
+            .filter(it -> it.fromNanos() <= outage.toNanos() && it.toNanos() > outage.fromNanos())
             .toList();
     List<FaultKind> near = faultsNear(outage);
-    long served = longestServedPart(outage, knownNanos, entries);
-    if (served > tolerance) {
-      Excuse excuse = findExcuse(outage, near, served - tolerance, truth);
-      if (excuse == null) {
-        violations.report(
-            "%s of %s count as served: %s; near: %s"
-                .formatted(Duration.ofNanos(served), describe(outage), entries, near));
-      } else {
-        violations.excuse(excuse);
+    long excess = longestServedPart(fromNanos, outage.toNanos(), entries) - tolerance;
+    if (excess <= 0) {
+      boolean mustBeExact =
+          near.size() <= 1
+              && PLAIN.containsAll(near)
+              && group.addresses().size() == 1
+              && outage.fromNanos() > report.knownSinceNanos()
+              && outage.toNanos() < violations.nowNanos() - tolerance;
+      if (mustBeExact && !isExact(outage, entries, tolerance)) {
+        violations.report(describe(outage, "is not recorded exactly", entries, near));
       }
-    } else if (near.size() <= 1
-        && PLAIN.containsAll(near)
-        && group.addresses().size() == 1
-        && outage.fromNanos() > knownNanos
-        && outage.toNanos() < violations.nowNanos() - tolerance
-        && !isExact(outage, entries, tolerance)) {
-      violations.report(describe(outage) + " is recorded as " + entries + "; near: " + near);
+    } else if (truth.wasControllerClockWrongSince(outage.fromNanos() - WRONG_CLOCK_EFFECT_NANOS)) {
+      violations.excuse(Excuse.MISDATED);
+    } else if (near.stream().anyMatch(FaultKind::delaysAHandover)
+        && excess <= TWO_SCHEDULED_RUNS_NANOS) {
+      violations.excuse(Excuse.SHORT_GAP);
+    } else {
+      violations.report(describe(outage, "counts as served", entries, near));
     }
   }
 
-  private static @Nullable Excuse findExcuse(
-      Outage outage, List<FaultKind> near, long excessNanos, GroundTruth truth) {
-    if (near.contains(FaultKind.FUNCTION_CLOCK)
-        || truth.wasControllerClockWrongSince(
-            outage.fromNanos() - Duration.ofMinutes(20).toNanos())) {
-      return Excuse.MISDATED;
-    }
-    if (near.stream().anyMatch(FaultKind::delaysAHandover)
-        && excessNanos <= TWO_SCHEDULED_RUNS.toNanos()) {
-      return Excuse.SHORT_GAP;
-    }
-    return null;
-  }
-
-  private static boolean isExact(Outage outage, List<Interruption> entries, long tolerance) {
+  private static boolean isExact(Outage outage, List<Entry> entries, long tolerance) {
     return entries.size() == 1
-        && entries.getFirst().kind() != Interruption.Kind.UNKNOWN
-        && Math.abs(nanosOf(entries.getFirst().since()) - outage.fromNanos()) <= tolerance
-        && Math.abs(endOf(entries.getFirst()) - outage.toNanos()) <= tolerance;
+        && !entries.getFirst().unknown()
+        && Math.abs(entries.getFirst().fromNanos() - outage.fromNanos()) <= tolerance
+        && Math.abs(entries.getFirst().toNanos() - outage.toNanos()) <= tolerance;
   }
 
-  private static long longestServedPart(
-      Outage outage, long knownNanos, List<Interruption> entries) {
+  private static long longestServedPart(long fromNanos, long toNanos, List<Entry> entries) {
     long longest = 0;
-    long servedFrom = Math.max(knownNanos, outage.fromNanos());
-    for (Interruption entry : entries) {
-      longest = Math.max(longest, nanosOf(entry.since()) - servedFrom);
-      servedFrom = Math.max(servedFrom, endOf(entry));
+    long servedFrom = fromNanos;
+    for (Entry entry : entries) {
+      longest = Math.max(longest, entry.fromNanos() - servedFrom);
+      servedFrom = Math.max(servedFrom, entry.toNanos());
     }
-    return Math.max(longest, outage.toNanos() - servedFrom);
+    return Math.max(longest, toNanos - servedFrom);
   }
 
   /** Returns the faults that were active during the outage, or in the two runs before it. */
@@ -127,24 +112,20 @@ final class OutageRecorded implements Invariant {
     return faults.stream()
         .filter(fault ->
             fault.atNanos() <= outage.toNanos()
-                && fault.untilNanos() >= outage.fromNanos() - TWO_SCHEDULED_RUNS.toNanos())
+                && fault.untilNanos() >= outage.fromNanos() - TWO_SCHEDULED_RUNS_NANOS)
         .map(Fault::kind)
         .toList();
   }
 
-  private static String describe(Outage outage) {
-    return "the outage of %s from %s to %s"
+  private static String describe(
+      Outage outage, String verdict, List<Entry> entries, List<FaultKind> near) {
+    return "the outage of %s from %s to %s %s; entries: %s; faults: %s"
         .formatted(
             outage.address(),
-            Cloud.BEGINNING.plusNanos(outage.fromNanos()),
-            Cloud.BEGINNING.plusNanos(outage.toNanos()));
-  }
-
-  private static long endOf(Interruption entry) {
-    return entry.until() == null ? Long.MAX_VALUE : nanosOf(entry.until());
-  }
-
-  private static long nanosOf(Instant time) {
-    return Duration.between(Cloud.BEGINNING, time).toNanos();
+            Duration.ofNanos(outage.fromNanos()),
+            Duration.ofNanos(outage.toNanos()),
+            verdict,
+            entries.stream().map(Entry::description).toList(),
+            near);
   }
 }

@@ -1,20 +1,17 @@
 package dev.handoff.simulation.port;
 
-import dev.handoff.controller.history.Interruptions;
 import dev.handoff.controller.port.AttemptTimeout;
 import dev.handoff.events.JournalEntry;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.NodeSpec;
 import dev.handoff.simulation.fault.ActiveFaults;
 import dev.handoff.simulation.fault.Provider;
-import dev.handoff.simulation.invariant.Fact;
 import dev.handoff.simulation.invariant.History;
 import dev.handoff.simulation.world.EventQueue;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
 import java.util.TreeSet;
@@ -142,14 +139,5 @@ public final class Cloud {
 
   Instant wallClock() {
     return BEGINNING.plusNanos(queue.nowNanos());
-  }
-
-  /** Shows the checkers what an availability report of the cluster would say now. */
-  public void readReport(String cluster) {
-    if (records().row(cluster) instanceof RecordStore.Row row) {
-      Instant now = BEGINNING.plusNanos(queue().nowNanos());
-      var interruptions = new Interruptions(row.record(), List.copyOf(journal(cluster)), now);
-      history().emit(new Fact.ReportRead(cluster, interruptions));
-    }
   }
 }
