@@ -133,8 +133,7 @@ record GroupFacts(
       since = earlier(since, now.minus(age.of(storedOwner(), fault)));
     }
     if (handover != null) {
-      since =
-          earlier(since, isFailover ? handover.begun().minus(handover.detect()) : handover.begun());
+      since = earlier(since, isFailover ? startOfFault(handover) : handover.begun());
       // "No eligible node" says why the outage lasts, but not why it began.
       if (fault == null || (isFailover && !(handover.cause() instanceof Cause.NoEligibleNode))) {
         cause = handover.cause();
@@ -173,6 +172,19 @@ record GroupFacts(
         || (assignment.hold() != null && !(assignment.hold() instanceof Hold.MoveLimitReached))
         || (assignment.phase() instanceof Phase.Moving moving && moving.refusal() != null)
         || (assignment.phase().handoverUnderWay() == null && !assignment.isSettled(group));
+  }
+
+  /**
+   * Returns when a failover's fault began. The handover also counts its wait for an owner that kept
+   * failing. If the group was served during that wait, only the latest failure is this outage's.
+   */
+  private Instant startOfFault(Phase.Handover handover) {
+    Instant start = handover.faultSince();
+    boolean spansAnEntry =
+        stored.availabilityOf(group.name()).filter(it -> start.isBefore(it.lastEntryEnd())).isPresent();
+    return spansAnEntry && beginsFailover() && !(handover.cause() instanceof Cause.Drift)
+        ? now.minus(new FaultAge(decided, group, liveness, now).of(storedOwner(), handover.cause()))
+        : start;
   }
 
   /** Returns when a planned move can first have cost clients a request. */

@@ -436,17 +436,7 @@ public final class Handovers {
       return markSettledOrPartiallyActive(context, assignment.withHold(null));
     }
     Handover handover = phase.handover();
-    // The outage may be older than the handover's own cause, for example if the handover had to
-    // wait for a backup to return. A failed takeover counts from its switchover instead, whose
-    // planned outage may already be in the journal.
-    Instant downSince =
-        context
-            .record()
-            .availabilityOf(context.group().name())
-            .filter(Availability::isInUnplannedOutage)
-            .map(Availability::since)
-            .filter(_ -> !(handover.cause() instanceof Cause.TakeoverFailed))
-            .orElse(null);
+    Instant downSince = findOutageStart(context, handover);
     Duration detect =
         downSince == null
             ? handover.detect()
@@ -468,6 +458,23 @@ public final class Handovers {
             downSince);
     return markSettledOrPartiallyActive(context, assignment.withHold(null))
         .withEarlierEvents(List.of(changed));
+  }
+
+  /**
+   * Returns the start of the unplanned outage that a handover ends, or null if there is none. The
+   * outage can be older than the handover's own cause, for example if no backup was up at first.
+   *
+   * <p>Also returns null if the fault began during the previous entry, such as maintenance or a
+   * switchover that is now rolled back. The handover's own times then cover both entries.
+   */
+  private static @Nullable Instant findOutageStart(HandoverContext context, Handover handover) {
+    return context
+        .record()
+        .availabilityOf(context.group().name())
+        .filter(Availability::isInUnplannedOutage)
+        .filter(it -> it.since().isAfter(it.lastEntryEnd()) || !handover.faultSince().isBefore(it.since()))
+        .map(Availability::since)
+        .orElse(null);
   }
 
   /** Marks the group as settled, or reports it as partially active if some resources do not run. */

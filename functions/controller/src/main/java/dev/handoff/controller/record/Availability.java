@@ -51,6 +51,11 @@ public record Availability(
     return down == null && unknown == null;
   }
 
+  /** Returns the end of the group's last entry in the journal, or else the start of its record. */
+  public Instant lastEntryEnd() {
+    return notBefore == null ? since : notBefore;
+  }
+
   public boolean isInUnplannedOutage() {
     return down != null && !down.planned();
   }
@@ -71,8 +76,8 @@ public record Availability(
 
   /** Returns this outage with an earlier start, as far as the previous entry leaves room. */
   public Availability withStartNoLaterThan(Instant fault) {
-    Instant start = notBefore == null || fault.isBefore(notBefore) ? notBefore : fault;
-    return start != null && start.isBefore(since)
+    Instant start = fault.isBefore(lastEntryEnd()) ? lastEntryEnd() : fault;
+    return start.isBefore(since)
         ? new Availability(recordedSince, start, notBefore, down, null)
         : this;
   }

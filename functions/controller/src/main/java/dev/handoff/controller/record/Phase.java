@@ -148,6 +148,11 @@ public sealed interface Phase {
       return new Handover(from, cause, begun, detect, null, null, null);
     }
 
+    /** Returns when the fault began, as far as that was known when the handover was committed. */
+    public Instant faultSince() {
+      return begun.minus(detect);
+    }
+
     /**
      * Returns a copy in which the addresses move to the given node before that node becomes the
      * owner.

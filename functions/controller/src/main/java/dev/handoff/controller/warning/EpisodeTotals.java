@@ -156,7 +156,7 @@ final class EpisodeTotals {
     return Optional.ofNullable(recordBeforeDecision.group(group).phase().handoverUnderWay())
         .filter(_ -> warning.kind() == WarningKind.GROUP_DOWN)
         .filter(handover -> handover.cause() instanceof Cause.NodeUnreachable)
-        .map(handover -> handover.begun().minus(handover.detect()));
+        .map(Phase.Handover::faultSince);
   }
 
   private Episodes totalWithCurrentEpisode(ActiveWarning active, Duration delay) {
