@@ -37,6 +37,9 @@ final class NoFailoverTest {
     assertEquals(ClusterHealth.Level.UNKNOWN, health.level());
     assertEquals(PROBABLY_DOWN, health.problems().getFirst().message());
     assertEquals(PROBABLY_DOWN + ".", client.explain("web").why().getFirst());
+    assertEquals(
+        List.of("it cannot move at present: no other node can take over"),
+        client.explain("web").moveTriggers());
   }
 
   @Test

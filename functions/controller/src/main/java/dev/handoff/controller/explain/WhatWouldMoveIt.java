@@ -49,7 +49,12 @@ final class WhatWouldMoveIt {
     this.takeover = takeover;
   }
 
-  List<String> describeMoveTriggers(Instant now) {
+  /**
+   * Returns a line for each change.
+   *
+   * @param isOwnerOverdue whether the owner is silent, although the controller has not noticed yet
+   */
+  List<String> describeMoveTriggers(boolean isOwnerOverdue, Instant now) {
     Optional<String> suspension =
         Takeovers.describeSuspension(
             preview.record().maintenance(), preview.record().hold() != null);
@@ -69,6 +74,8 @@ final class WhatWouldMoveIt {
           .forEach(lines::add);
     } else if (preview.record().spec().followedBy(group.name()).isPresent()) {
       lines.add("the election of another primary, which is up to the database's own tools");
+    } else if (isOwnerOverdue && takeover.backup().isMissing()) {
+      lines.add("it cannot move at present: " + Takeover.NO_CANDIDATE);
     } else {
       lines.addAll(describeWaysToLeaveNode(targetNode));
       if (!otherEligibleNodes(targetNode).isEmpty()
