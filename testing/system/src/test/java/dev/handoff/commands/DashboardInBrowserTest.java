@@ -95,16 +95,20 @@ final class DashboardInBrowserTest {
     browser.run("document.querySelector('.node').focus()");
     browser.press(Keys.ARROW_RIGHT, Keys.ENTER);
     browser.await("document.querySelector('#why-title').innerText === 'node-b is online'");
+    assertEquals("why", browser.evaluate("document.activeElement.id"));
+    browser.press(Keys.ESCAPE);
     assertEquals("node-b online ready to take over", browser.focusedName());
     browser.press(Keys.ARROW_RIGHT, Keys.ENTER);
     browser.await("document.querySelector('#why-title').innerText === 'Why is web on node-a?'");
-    browser.press(Keys.TAB);
+    browser.press(Keys.ESCAPE, Keys.TAB);
     assertEquals(
         "false",
         browser.evaluate("String(document.querySelector('#picture').matches(':focus-within'))"),
         () -> "the focus is caught at " + browser.focusedName());
     browser.press("/hea");
     browser.await("[...document.querySelectorAll('#news li')].every(l => /hea/.test(l.innerText))");
+    browser.press(Keys.ESCAPE);
+    assertEquals("news-list", browser.evaluate("document.activeElement.id"));
     browser.run(
         "document.querySelector('#find').value = '';"
             + "document.querySelector('#find').dispatchEvent(new Event('input'))");

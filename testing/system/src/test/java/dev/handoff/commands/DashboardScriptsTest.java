@@ -79,25 +79,26 @@ final class DashboardScriptsTest {
   }
 
   @ParameterizedTest
-  @CsvSource({"3, 2 of 3", "1000000, 2×", "0, 2×"})
-  void onlyAFiniteThresholdIsShown(int threshold, String expected) {
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          RUNNING | 2       | 3       | running, failed 2 of 3
+          RUNNING | 2       | 1000000 | running, failed 2×
+          RUNNING | 2       | 0       | running, failed 2×
+          FAILED  | 1000000 | 3       | failed to start
+          RUNNING | 1000000 | 3       | running after a failed start
+          """)
+  void aServiceIsDescribedWithItsFailures(
+      ResourceReport.State state, int failCount, int threshold, String expected) {
     var service =
         new ServiceView(
-            "httpd",
-            "",
-            "a",
-            ResourceReport.State.RUNNING,
-            2,
-            Score.of(threshold),
-            null,
-            null,
-            null,
-            null);
+            "httpd", "", "a", state, failCount, Score.of(threshold), null, null, null, null);
 
     assertEquals(
         expected,
         browser.evaluate(
-            "import('./picture.js').then((p) => p.formatFailCount(%s))"
+            "import('./words.js').then((w) => w.describeService(%s))"
                 .formatted(Json.write(service))));
   }
 
@@ -115,7 +116,7 @@ final class DashboardScriptsTest {
             import('./picture.js').then(({draw}) => {
               const pool = Object.assign(document.querySelector('#picture').cloneNode(), {id: 'pool'});
               document.querySelector('#picture').after(pool);
-              draw(pool, {nodes: %s});
+              draw(pool, {view: {nodes: %s}});
               const words = (node) => [...node.querySelectorAll('text')].map((t) => t.textContent).join('; ');
               return [...pool.querySelectorAll('.node')].map(words).join('|');
             })\
@@ -130,6 +131,24 @@ final class DashboardScriptsTest {
         labels);
     assertEquals("1a · 10.0.1.17", textOf("#pool .where"));
     assertNotEquals(colorOf("#pool .node:not(.draining)"), colorOf("#pool .draining"));
+  }
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          node-a node-b                                   | node-a node-b
+          prod-eu-a-proxy-node prod-eu-b-proxy-node       | …a…node …b…node
+          productionredproxy productionblueproxy          | …red… …blue…
+          aaaaaaxaaaaaaaaaa aaaaaaaaaaxaaaaaa bbbbbbbbbbbbb | aaaa…aaaa#1 aaaa…aaaa#2 bbbb…bbbb#3
+          """)
+  void shortenedNamesStayDistinct(String names, String expected) {
+    assertEquals(
+        expected,
+        browser.evaluate(
+            "import('./labels.js').then((l) => [...l.shortenNames('%s'.split(' '), 81).values()].join(' '))"
+                .formatted(names)));
   }
 
   private static NodeView member(String name, MemberState state, String detail) {

@@ -24,6 +24,12 @@ final class Assets {
           Map.entry("traces.js", SCRIPT),
           Map.entry("timeline.js", SCRIPT),
           Map.entry("panel.js", SCRIPT),
+          Map.entry("tables.js", SCRIPT),
+          Map.entry("journal.js", SCRIPT),
+          Map.entry("liveness.js", SCRIPT),
+          Map.entry("labels.js", SCRIPT),
+          Map.entry("words.js", SCRIPT),
+          Map.entry("format.js", SCRIPT),
           Map.entry("dom.js", SCRIPT));
 
   private Assets() {}

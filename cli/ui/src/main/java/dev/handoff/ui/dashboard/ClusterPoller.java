@@ -1,6 +1,7 @@
 package dev.handoff.ui.dashboard;
 
 import dev.handoff.controller.port.Time;
+import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.ui.client.ClusterClient;
 import dev.handoff.ui.client.ClusterClientException;
 import dev.handoff.ui.client.RecentEntries;
@@ -47,6 +48,7 @@ final class ClusterPoller {
   private final Map<String, BeatTrace> beatTraces = new LinkedHashMap<>();
   private DashboardSnapshot lastSnapshot;
   private @Nullable BeatSnapshot beatsAtLastFullRead;
+  private @Nullable ClusterRecord record;
   private long lastFullReadNanos;
   private boolean anyGroupMoving;
 
@@ -106,12 +108,15 @@ final class ClusterPoller {
     beatTraces.putAll(next);
   }
 
-  private boolean isFullReadDue(BeatSnapshot beats) {
+  private boolean hasChanged(BeatSnapshot beats) {
     BeatSnapshot previous = beatsAtLastFullRead;
-    if (previous == null
-        || anyGroupMoving
+    return previous == null
         || !previous.revision().equals(beats.revision())
-        || previous.newestEntry() != beats.newestEntry()) {
+        || previous.newestEntry() != beats.newestEntry();
+  }
+
+  private boolean isFullReadDue(BeatSnapshot beats) {
+    if (anyGroupMoving || hasChanged(beats)) {
       return true;
     }
     Duration age = Duration.ofNanos(time.nanos() - lastFullReadNanos);
@@ -120,15 +125,15 @@ final class ClusterPoller {
 
   private DashboardState readFullState(BeatSnapshot beats) throws ClusterClientException {
     ClusterView view = client.status();
-    if (beatsAtLastFullRead == null || beatsAtLastFullRead.newestEntry() != beats.newestEntry()) {
-      journal.update(client.record(), view.at().minus(DashboardState.WINDOW));
-    }
+    ClusterRecord current = record == null || hasChanged(beats) ? client.record() : record;
+    journal.update(current, view.at().minus(DashboardState.WINDOW));
+    record = current;
     beatsAtLastFullRead = beats;
     lastFullReadNanos = time.nanos();
 
     anyGroupMoving = view.groups().stream().anyMatch(group -> group.state() == GroupState.MOVING);
     return DashboardState.of(
-        client.describeLocation(), view, beats.beat(), journal.entries(), journal.isCut());
+        client.describeLocation(), view, current, journal.entries(), journal.isCut());
   }
 
   private static Duration pollInterval(BeatSnapshot beats) {

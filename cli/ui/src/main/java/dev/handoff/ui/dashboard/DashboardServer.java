@@ -35,7 +35,7 @@ public final class DashboardServer implements AutoCloseable {
   private static final Map<String, String> SECURITY_HEADERS =
       Map.of(
           "Content-Security-Policy",
-          "default-src 'self'; frame-ancestors 'none'; base-uri 'none'; form-action 'none'",
+          "default-src 'self'; img-src 'self' data:; frame-ancestors 'none'; base-uri 'none'; form-action 'none'",
           "X-Content-Type-Options",
           "nosniff",
           "Referrer-Policy",

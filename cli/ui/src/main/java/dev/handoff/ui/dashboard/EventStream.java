@@ -52,7 +52,7 @@ final class EventStream {
   void send(HttpExchange exchange) throws IOException {
     exchange.getResponseHeaders().set("Content-Type", "text/event-stream; charset=utf-8");
     exchange.sendResponseHeaders(200, 0);
-    publisher.addWatcher();
+    sentPollNumber = publisher.addWatcher();
     try (OutputStream out = exchange.getResponseBody()) {
       writeAndFlush(out, RETRY_DIRECTIVE);
       while (!publisher.isClosed()) {

@@ -1,9 +1,11 @@
 package dev.handoff.ui.dashboard;
 
 import dev.handoff.events.text.FailCounts;
+import dev.handoff.events.text.Kebab;
 import dev.handoff.ui.status.ClusterHealth;
 import dev.handoff.ui.status.ClusterHealth.Level;
 import dev.handoff.ui.status.ClusterHealth.Problem;
+import dev.handoff.ui.status.ClusterHealth.ProblemKind;
 import dev.handoff.ui.status.ClusterView;
 import dev.handoff.ui.status.ClusterView.GroupView;
 import dev.handoff.ui.status.ClusterView.IneligibleNode;
@@ -11,8 +13,10 @@ import dev.handoff.ui.status.ClusterView.NodeView;
 import dev.handoff.ui.status.ClusterView.ServiceView;
 import dev.handoff.ui.status.NodeState;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -27,6 +31,10 @@ import java.util.stream.Stream;
  */
 record Headline(Level level, List<String> alerts, String title, List<String> notes) {
 
+  private static final String ALL_SILENT_ADVICE =
+      "No node sends heartbeats. Look at the instances in the cloud console, and start those that"
+          + " are stopped; see 'handoff manual all-unreachable'.";
+
   Headline {
     alerts = List.copyOf(alerts);
     notes = List.copyOf(notes);
@@ -35,13 +43,16 @@ record Headline(Level level, List<String> alerts, String title, List<String> not
   /** Builds the headline from a cluster's status. */
   static Headline of(ClusterView view) {
     ClusterHealth health = ClusterHealth.of(view);
-    List<String> problems =
-        health.problems().stream().map(Problem::message).map(text -> text + ".").toList();
+    List<String> problems = describeProblems(health.problems());
     boolean served = health.level().compareTo(Level.MOVING) < 0;
-    Set<String> notes = new LinkedHashSet<>(served ? problems : allButFirst(problems));
+    Set<String> notes = new LinkedHashSet<>();
+    if (isEveryNodeSilent(view)) {
+      notes.add(ALL_SILENT_ADVICE);
+    }
+    notes.addAll(problems);
     notes.addAll(describeRemedies(view));
     notes.addAll(describeFailures(view));
-    notes.add(describeRedundancy(view));
+    notes.add(describeRedundancy(view, served));
     String title = served ? describeServedGroups(view) : problems.getFirst();
     notes.remove(title);
     return new Headline(
@@ -51,8 +62,30 @@ record Headline(Level level, List<String> alerts, String title, List<String> not
         new ArrayList<>(notes));
   }
 
-  private static List<String> allButFirst(List<String> problems) {
-    return problems.subList(1, problems.size());
+  /** Returns a sentence for each problem, but only one for all groups that cannot fail over. */
+  private static List<String> describeProblems(List<Problem> problems) {
+    String groups =
+        problems.stream()
+            .filter(Headline::isMissingBackup)
+            .map(Problem::group)
+            .collect(Collectors.joining(", "));
+    return problems.stream()
+        .map(problem ->
+            isMissingBackup(problem)
+                ? ClusterHealth.describeMissingBackup(groups)
+                : problem.message())
+        .map(text -> text + ".")
+        .distinct()
+        .toList();
+  }
+
+  private static boolean isMissingBackup(Problem problem) {
+    return problem.kind().equals(Kebab.of(ProblemKind.CANNOT_FAIL_OVER));
+  }
+
+  private static boolean isEveryNodeSilent(ClusterView view) {
+    return view.nodes().stream().noneMatch(Headline::isOnline)
+        && view.nodes().stream().anyMatch(node -> node.presence() == NodeState.OVERDUE);
   }
 
   private static String describeServedGroups(ClusterView view) {
@@ -71,19 +104,33 @@ record Headline(Level level, List<String> alerts, String title, List<String> not
         : group.availability().describeAsSentence(group.name());
   }
 
-  /** Lists the commands that would let groups fail over again. */
+  /**
+   * Lists the commands that would let groups fail over again, with one sentence for all groups that
+   * need the same command. A node on standby is left out, because its problem names the command.
+   */
   private static List<String> describeRemedies(ClusterView view) {
-    return view.groups().stream()
-        .flatMap(group ->
-            fixableNodesIfNoBackup(group)
-                .map(ineligible ->
-                    "%s cannot run on %s (%s) until '%s'."
-                        .formatted(
-                            group.name(),
-                            ineligible.node(),
-                            ineligible.why(),
-                            ineligible.remedies().getFirst())))
-        .toList();
+    Map<IneligibleNode, List<String>> groupsByObstacle = new LinkedHashMap<>();
+    for (GroupView group : view.groups()) {
+      fixableNodesIfNoBackup(group)
+          .filter(obstacle -> !isOnStandby(view, obstacle.node()))
+          .forEach(obstacle ->
+              groupsByObstacle.computeIfAbsent(obstacle, _ -> new ArrayList<>()).add(group.name()));
+    }
+    List<String> sentences = new ArrayList<>();
+    groupsByObstacle.forEach((obstacle, groups) ->
+        sentences.add(
+            "%s cannot run on %s (%s) until '%s'."
+                .formatted(
+                    String.join(", ", groups),
+                    obstacle.node(),
+                    obstacle.why(),
+                    obstacle.remedies().getFirst())));
+    return sentences;
+  }
+
+  private static boolean isOnStandby(ClusterView view, String name) {
+    return view.nodes().stream()
+        .anyMatch(node -> node.name().equals(name) && node.standby() && isOnline(node));
   }
 
   private static Stream<IneligibleNode> fixableNodesIfNoBackup(GroupView group) {
@@ -99,6 +146,7 @@ record Headline(Level level, List<String> alerts, String title, List<String> not
   private static List<String> describeFailures(ClusterView view) {
     Stream<String> lastResorts =
         view.groups().stream()
+            .filter(_ -> view.describeFailoverSuspension().isEmpty())
             .flatMap(group -> group.lastResort().values().stream())
             .map(sentence -> sentence + ".");
     Stream<String> others =
@@ -108,8 +156,9 @@ record Headline(Level level, List<String> alerts, String title, List<String> not
                     .filter(service ->
                         service.failCount() > 0 && !group.lastResort().containsKey(service.node()))
                     .filter(service ->
-                        fixableNodesIfNoBackup(group)
-                            .noneMatch(ineligible -> ineligible.node().equals(service.node()))))
+                        isOnStandby(view, service.node())
+                            || fixableNodesIfNoBackup(group)
+                                .noneMatch(ineligible -> ineligible.node().equals(service.node()))))
             .map(Headline::describeServiceFailure);
     return Stream.concat(lastResorts, others).toList();
   }
@@ -122,18 +171,23 @@ record Headline(Level level, List<String> alerts, String title, List<String> not
             service.node());
   }
 
-  /** Describes how many more nodes the least redundant group can lose. */
-  private static String describeRedundancy(ClusterView view) {
+  /**
+   * Describes how many nodes are online, and how many more the least redundant group can lose. The
+   * second part is left out unless all groups are served and failovers are not suspended, because a
+   * group whose owner has failed still counts its next owner as a backup.
+   */
+  private static String describeRedundancy(ClusterView view, boolean served) {
     long online = view.nodes().stream().filter(Headline::isOnline).count();
     int fewestBackups =
         view.groups().stream()
+            .filter(_ -> served && view.describeFailoverSuspension().isEmpty())
             .filter(group -> group.owner() != null && group.managed())
             .mapToInt(group -> group.backups().size())
             .min()
             .orElse(0);
     String more =
         switch (fewestBackups) {
-          // Add nothing, because ClusterHealth already reports the groups that cannot fail over.
+          // Add nothing, because ClusterHealth already reports why a group cannot fail over.
           case 0 -> "";
           case 1 -> "; one more may fail";
           default -> "; " + fewestBackups + " more may fail";

@@ -1,158 +1,85 @@
 package dev.handoff.ui.dashboard;
 
-import dev.handoff.events.JournalEntry;
-import dev.handoff.events.text.Kebab;
-import dev.handoff.ui.dashboard.DashboardTimeline.Lane;
-import dev.handoff.ui.dashboard.DashboardTimeline.LaneKind;
-import dev.handoff.ui.dashboard.DashboardTimeline.Mark;
 import dev.handoff.ui.dashboard.DashboardTimeline.Span;
 import dev.handoff.ui.dashboard.DashboardTimeline.SpanKind;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
+import java.util.NavigableMap;
 import java.util.Objects;
-import java.util.stream.Stream;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
-/** Builds one lane (row) of the dashboard's timeline. */
+/**
+ * Builds the spans of one lane like layers of paint: a later call covers what earlier calls have
+ * set for the same time. The spans therefore never overlap, whatever the clocks have done.
+ */
 final class LaneBuilder {
 
-  private final LaneKind kind;
-  private final String name;
-  private final List<Span> spans = new ArrayList<>();
-  private final List<Mark> marks = new ArrayList<>();
-
-  /** The span to resume when the current hold ends, or null if no span was interrupted. */
-  private @Nullable Span interrupted;
-
-  /**
-   * The outages that raised a {@code group-down} alert, oldest first. They are drawn over the spans
-   * that show the group as running on a node.
-   */
-  private final List<Span> outages = new ArrayList<>();
-
-  LaneBuilder(LaneKind kind, String name) {
-    this.kind = kind;
-    this.name = name;
-  }
-
-  /** Ends the current span and starts a new one. */
-  void startSpan(
-      Instant at, SpanKind spanKind, @Nullable String node, String text, @Nullable Long epoch) {
-    interrupted =
-        (spanKind == SpanKind.HELD || spanKind == SpanKind.UNKNOWN) && !spans.isEmpty()
-            ? spans.getLast()
-            : null;
-    spans.add(new Span(endOpenSpan(at), null, spanKind, node, text, epoch));
-  }
-
-  /**
-   * Ends the current span. If that span interrupted another, as a hold does, the interrupted state
-   * continues.
-   */
-  void resumeInterruptedSpan(Instant at) {
-    Span previous = interrupted;
-    interrupted = null;
-    Instant end = endOpenSpan(at);
-    if (previous != null && previous.to() == null) {
-      spans.add(
-          new Span(end, null, previous.what(), previous.node(), previous.text(), previous.epoch()));
+  /** A {@link Span} without its times. */
+  record State(SpanKind what, @Nullable String node, String text) {
+    static State of(SpanKind what, String text) {
+      return new State(what, null, text);
     }
   }
 
-  /**
-   * Ends the open span at the given time, but never before the span's start. The given time can be
-   * earlier than the start, because timestamps may come from different clocks.
-   *
-   * @return the time at which the next span starts
-   */
-  private Instant endOpenSpan(Instant at) {
-    if (spans.isEmpty()) {
-      return at;
+  /** The state from each key until the next one. An empty value is a gap in the lane. */
+  private final NavigableMap<Instant, Optional<State>> changes = new TreeMap<>();
+
+  /** Sets the state of a period, which has no end if {@code to} is null. */
+  void paint(Instant from, @Nullable Instant to, State state) {
+    replace(from, to, _ -> Optional.of(state));
+  }
+
+  /** Sets the state of those parts of a period that are of the kind {@code covered}. */
+  void paintOver(SpanKind covered, Instant from, @Nullable Instant to, State state) {
+    replace(from, to, old -> old.map(each -> each.what() == covered ? state : each));
+  }
+
+  /** Leaves a gap from the given time on. */
+  void clearFrom(Instant from) {
+    replace(from, null, _ -> Optional.empty());
+  }
+
+  private void replace(Instant from, @Nullable Instant to, UnaryOperator<Optional<State>> change) {
+    if (to != null && !to.isAfter(from)) {
+      return;
     }
-    Span last = spans.getLast();
-    Instant earliestEnd = last.to() == null ? last.from() : last.to();
-    Instant end = at.isBefore(earliestEnd) ? earliestEnd : at;
-    if (last.to() == null) {
-      spans.removeLast();
-      spans.add(new Span(last.from(), end, last.what(), last.node(), last.text(), last.epoch()));
+    splitAt(from);
+    if (to != null) {
+      splitAt(to);
     }
-    return end;
+    changes
+        .subMap(from, Objects.requireNonNullElse(to, Instant.MAX))
+        .replaceAll((_, old) -> change.apply(old));
   }
 
-  /** Sets the state before the given time, if the lane is empty. */
-  void fillBeforeIfEmpty(Instant at, SpanKind spanKind, @Nullable String node, String text) {
-    if (spans.isEmpty()) {
-      spans.add(new Span(Instant.MIN, at, spanKind, node, text, null));
+  private void splitAt(Instant at) {
+    var before = changes.floorEntry(at);
+    changes.put(at, before == null ? Optional.empty() : before.getValue());
+  }
+
+  /** Returns the spans from the given time on, oldest first. */
+  List<Span> buildFrom(Instant from) {
+    splitAt(from);
+    List<Span> spans = new ArrayList<>();
+    Instant start = from;
+    Optional<State> current = Optional.empty();
+    for (var change : changes.tailMap(from).entrySet()) {
+      if (!change.getValue().equals(current)) {
+        addSpan(spans, current, start, change.getKey());
+        start = change.getKey();
+        current = change.getValue();
+      }
     }
+    addSpan(spans, current, start, null);
+    return spans;
   }
 
-  /** Sets the state for the whole period, if the lane is empty. */
-  void fillIfEmpty(Instant from, SpanKind spanKind, @Nullable String node, String text) {
-    if (spans.isEmpty()) {
-      spans.add(new Span(from, null, spanKind, node, text, null));
-    }
-  }
-
-  /**
-   * Adds an outage that raised a {@code group-down} alert.
-   *
-   * @param to the end of the outage, or null if it is ongoing
-   */
-  void addOutage(Instant from, @Nullable Instant to, String text) {
-    outages.add(new Span(from, to, SpanKind.DOWN, null, text, null));
-  }
-
-  /**
-   * Splits an {@code ON} span into the parts before, during and after an outage. A span of another
-   * kind, or one that does not overlap the outage, is returned unchanged.
-   */
-  private static Stream<Span> splitSpanAtOutage(Span outage, Span span) {
-    Instant begin = Collections.max(List.of(span.from(), outage.from()));
-    Instant end = Collections.min(List.of(endOf(span), endOf(outage)));
-    if (span.what() != SpanKind.ON || !begin.isBefore(end)) {
-      return Stream.of(span);
-    }
-    return Stream.of(
-            copyWithTimeRange(span, span.from(), begin),
-            copyWithTimeRange(outage, begin, end),
-            copyWithTimeRange(span, end, endOf(span)))
-        .filter(part -> part.from().isBefore(endOf(part)));
-  }
-
-  private static Instant endOf(Span span) {
-    return Objects.requireNonNullElse(span.to(), Instant.MAX);
-  }
-
-  void addEventMarker(JournalEntry entry, String text) {
-    marks.add(new Mark(entry.at(), Kebab.of(entry.details().getClass()), entry.number(), text));
-  }
-
-  /** Builds the lane, omitting everything before the given time. */
-  Lane buildFrom(Instant from) {
-    Stream<Span> drawn = spans.stream();
-    for (Span outage : outages) {
-      drawn = drawn.flatMap(span -> splitSpanAtOutage(outage, span));
-    }
-    return new Lane(
-        kind,
-        name,
-        drawn
-            .filter(span -> span.to() == null || span.to().isAfter(from))
-            .map(span ->
-                span.from().isBefore(from) ? copyWithTimeRange(span, from, endOf(span)) : span)
-            .toList(),
-        marks.stream().filter(mark -> !mark.at().isBefore(from)).toList());
-  }
-
-  private static Span copyWithTimeRange(Span span, Instant from, Instant to) {
-    return new Span(
-        from,
-        to.equals(Instant.MAX) ? null : to,
-        span.what(),
-        span.node(),
-        span.text(),
-        span.epoch());
+  private static void addSpan(
+      List<Span> spans, Optional<State> state, Instant from, @Nullable Instant to) {
+    state.ifPresent(each -> spans.add(new Span(from, to, each.what(), each.node(), each.text())));
   }
 }

@@ -32,10 +32,18 @@ final class SnapshotPublisher implements AutoCloseable {
     this.thread = Thread.ofVirtual().name("dashboard-poller").start(this::runPollLoop);
   }
 
-  /** Registers a watcher, which keeps the polling active until it calls {@link #removeWatcher}. */
-  synchronized void addWatcher() {
+  /**
+   * Registers a watcher, which keeps the polling active until it calls {@link #removeWatcher}.
+   *
+   * @return the number of the last poll that the watcher must skip. After a pause in the polling,
+   *     or while a poll hangs, the newest snapshot is too old to be shown as live
+   */
+  synchronized long addWatcher() {
     watchers++;
     notifyAll();
+    boolean isOutdated =
+        time.now().isAfter(newest.at().plus(newest.pollInterval().multipliedBy(2)));
+    return isOutdated ? newest.number() : 0;
   }
 
   synchronized void removeWatcher() {

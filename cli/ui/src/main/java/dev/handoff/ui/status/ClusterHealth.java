@@ -198,8 +198,13 @@ public record ClusterHealth(Level level, List<Problem> problems) {
                 group,
                 Level.DEGRADED,
                 ProblemKind.CANNOT_FAIL_OVER,
-                group.name() + " cannot fail over: " + Takeover.NO_CANDIDATE))
+                describeMissingBackup(group.name())))
         : Optional.empty();
+  }
+
+  /** Returns the message of a {@code cannot-fail-over} problem for one or more named groups. */
+  public static String describeMissingBackup(String groups) {
+    return groups + " cannot fail over: " + Takeover.NO_CANDIDATE;
   }
 
   private static Optional<Problem> findNodeProblem(NodeView node) {

@@ -1,4 +1,4 @@
-/** Helpers for elements, keyed lists and time formatting. */
+/** Creates elements, and updates them in place so that the focus and the selection survive. */
 
 const SVG_NAMESPACE = "http://www.w3.org/2000/svg";
 
@@ -38,41 +38,68 @@ export function setAttributes(element, attributes) {
   return element;
 }
 
-export function setText(element, content) {
-  if (element.textContent !== content) {
-    element.textContent = content;
-  }
+/** Makes the text an element's only content. */
+export const setText = (element, content) => patchChildren(element, [content]);
+
+/** Replaces only the characters that differ, so that a selection in the others survives. */
+function patchText(node, content) {
+  const old = node.data;
+  if (old === content) return;
+  const shorter = Math.min(old.length, content.length);
+  let head = 0;
+  while (head < shorter && old[head] === content[head]) head++;
+  let tail = 0;
+  while (head + tail < shorter && old.at(-1 - tail) === content.at(-1 - tail)) tail++;
+  node.replaceData(head, old.length - head - tail, content.slice(head, content.length - tail));
 }
 
 /**
- * Syncs the children of `parent` with `items`, in order. An element with an existing key
- * is reused and moved, so it keeps the focus.
+ * Makes the children of `parent` look like `wanted`, a list of new nodes and strings. A child is
+ * reused if it has the same tag and the same `data-key`, or no key. The user's choice to open a
+ * `details` element is kept.
  */
-export function syncChildren(parent, items, keyOf, create, update) {
-  const unusedByKey = new Map([...parent.children].map((child) => [child.dataset.key, child]));
-  let cursor = parent.firstElementChild;
-  for (const item of items) {
-    const name = String(keyOf(item));
-    let element = unusedByKey.get(name);
-    unusedByKey.delete(name);
-    if (!element) {
-      element = create(item);
-      element.dataset.key = name;
+export function patchChildren(parent, wanted) {
+  const identify = (node) => `${node.nodeName} ${node.dataset?.key ?? ""}`;
+  const unused = Map.groupBy(parent.childNodes, identify);
+  arrangeChildren(parent, wanted.map((each) => {
+    const next = typeof each === "string" ? new Text(each) : each;
+    const old = unused.get(identify(next))?.shift();
+    if (old instanceof Text) {
+      patchText(old, next.data);
+    } else if (old) {
+      const names = [...old.getAttributeNames(), ...next.getAttributeNames()].filter((name) => name !== "open");
+      setAttributes(old, Object.fromEntries(names.map((name) => [name, next.getAttribute(name)])));
+      patchChildren(old, [...next.childNodes]);
     }
-    if (element === cursor) {
-      cursor = cursor.nextElementSibling;
-    } else {
-      parent.insertBefore(element, cursor);
-    }
-    update(element, item);
-  }
-  unusedByKey.forEach((unused) => unused.remove());
+    return old ?? next;
+  }));
 }
 
-/** Replaces the rows of a table body. Each cell is a string or an element. */
-export function setTableRows(body, cellsByRow) {
-  body.replaceChildren(
-    ...cellsByRow.map((cells) => html("tr", {}, ...cells.map((cell) => html("td", {}, cell)))));
+/**
+ * Syncs the children of `parent` with `items`, in order. `create` is called only for a new key, so
+ * an element keeps its listeners and the focus.
+ */
+export function syncChildren(parent, items, keyOf, create, update = () => {}) {
+  const existing = new Map([...parent.children].map((child) => [child.dataset.key, child]));
+  const elements = items.map((item) =>
+    existing.get(String(keyOf(item))) ?? setAttributes(create(item), {"data-key": keyOf(item)}));
+  arrangeChildren(parent, elements);
+  elements.forEach((element, i) => update(element, items[i]));
+}
+
+/** Makes the nodes the only children of `parent`. Moves no node that is already in order. */
+function arrangeChildren(parent, nodes) {
+  const kept = new Set(nodes);
+  // Remove first. Otherwise each node after a removed one would be moved, and lose the focus.
+  [...parent.childNodes].filter((child) => !kept.has(child)).forEach((child) => child.remove());
+  let cursor = parent.firstChild;
+  for (const node of nodes) {
+    if (node === cursor) {
+      cursor = cursor.nextSibling;
+    } else {
+      parent.insertBefore(node, cursor);
+    }
+  }
 }
 
 /** Turns an element into a focusable button that reacts to a click, Enter or Space. */
@@ -87,54 +114,3 @@ export function makeButton(element, onActivate) {
   });
   return element;
 }
-
-/**
- * Shortens text to fit an estimated width in pixels, because SVG text cannot wrap. Removes the
- * middle, because similar names usually differ at the end.
- */
-export function truncateToWidth(content, width, fontSize = 13) {
-  const maxChars = Math.max(3, Math.floor(width / (fontSize * 0.56)));
-  const tail = Math.floor((maxChars - 1) / 2);
-  return content.length <= maxChars ? content
-    : `${content.slice(0, maxChars - 1 - tail)}…${content.slice(content.length - tail)}`;
-}
-
-/**
- * Parses an ISO 8601 duration such as PT1M2.5S into milliseconds. Returns 0 if it is missing or
- * malformed.
- */
-export function parseMillis(iso) {
-  const found = /^PT(?:([\d.]+)H)?(?:([\d.]+)M)?(?:([\d.]+)S)?$/.exec(iso ?? "");
-  const [, h = 0, m = 0, s = 0] = found ?? [];
-  return Math.round(((+h * 60 + +m) * 60 + +s) * 1000);
-}
-
-/** Parses an ISO 8601 timestamp into milliseconds since the epoch. */
-export const parseTime = (iso) => Date.parse(iso);
-
-/** Formats a duration in the same way as the Java class TimeText. */
-export function formatDuration(ms) {
-  if (ms < 1000) return ms < 1 ? "0 s" : `${Math.floor(ms)} ms`;
-  if (ms < 10_000) return `${Math.floor(ms / 100) / 10} s`;
-  const [s, min, h, d] = [1000, 60_000, 3_600_000, 86_400_000].map((unit) => Math.floor(ms / unit));
-  const formatTwoUnits = (count, unit, rest, smaller) => `${count} ${unit}${count < 10 && rest ? ` ${rest} ${smaller}` : ""}`;
-  if (s < 100) return `${s} s`;
-  if (min < 100) return formatTwoUnits(min, "min", s % 60, "s");
-  return h < 48 ? formatTwoUnits(h, "h", min % 60, "min") : formatTwoUnits(d, "d", h % 24, "h");
-}
-
-export function formatAge(ms) {
-  return ms < 1500 ? "just now" : `${formatDuration(ms < 120_000 ? Math.round(ms / 1000) * 1000 : ms)} ago`;
-}
-
-const TIME_FORMAT = new Intl.DateTimeFormat([], {hour: "2-digit", minute: "2-digit", second: "2-digit", hourCycle: "h23"});
-const HOUR_MINUTE_FORMAT = new Intl.DateTimeFormat([], {hour: "2-digit", minute: "2-digit", hourCycle: "h23"});
-
-const WEEKDAY_FORMAT = new Intl.DateTimeFormat([], {weekday: "short"});
-
-export const formatTime = (ms) => TIME_FORMAT.format(ms);
-
-/** Formats a time of day. If the time is not today, adds the weekday and omits the seconds. */
-export const formatTimestamp = (ms, now) => new Date(ms).toDateString() === new Date(now).toDateString()
-  ? TIME_FORMAT.format(ms) : `${WEEKDAY_FORMAT.format(ms)} ${HOUR_MINUTE_FORMAT.format(ms)}`;
-export const formatHourMinute = (ms) => HOUR_MINUTE_FORMAT.format(ms);

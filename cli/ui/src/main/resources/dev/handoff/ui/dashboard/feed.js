@@ -1,56 +1,55 @@
 /** Receives server events and tracks connection health. */
 
-/** The minimum time without events, in milliseconds, after which the data is considered stale. */
+/** The minimum time without a poll's result, in milliseconds, after which the data is stale. */
 const MIN_STALE_AFTER = 4000;
+
+const RECONNECT_DELAY = 2000;
 
 /**
  * Subscribes to the server's events for the lifetime of the page, and reconnects after errors.
  *
  * @param handlers the callbacks `state`, `beats` and `health`. The `health` callback receives
- * {live, quiet, why}: whether the data is current, the milliseconds since the last event, and the
- * reason why the data is stale, or null.
+ * {live, quiet, why}: whether the data is current, the milliseconds since the last successful poll,
+ * and the reason why the data is stale. The reason is null while the page is live or still loading.
  */
 export function connect(handlers) {
-  const source = new EventSource("events");
-  let receivedAt = 0;
+  // Use the wall clock, because performance.now() may stand still while the computer sleeps.
+  let confirmedAt = Date.now();
+  let isConfirmed = false;
   let pollInterval = 1000;
-  let pollError = null;
-  let open = false;
+  // The last error. Only a successful poll clears it, because an open connection proves nothing.
+  let failure = null;
 
-  const receiveEvent = (event) => {
-    const data = JSON.parse(event.data);
-    receivedAt = performance.now();
-    pollInterval = data.pollIntervalMillis ?? pollInterval;
-    return data;
-  };
-  source.addEventListener("state", (event) => handlers.state(receiveEvent(event)));
-  source.addEventListener("beats", (event) => {
-    pollError = null;
-    handlers.beats(receiveEvent(event));
-    reportHealth();
-  });
-  source.addEventListener("poll-error", (event) => {
-    pollError = receiveEvent(event).message;
-    reportHealth();
-  });
-  source.addEventListener("open", () => { open = true; });
-  source.addEventListener("error", () => {
-    open = false;
-    // Reconnect explicitly, because the browser does not retry after an error response.
-    if (source.readyState === EventSource.CLOSED) {
-      source.close();
-      setTimeout(() => connect(handlers), 2000);
-      clearInterval(timer);
-    }
-    reportHealth();
-  });
+  function subscribe() {
+    const source = new EventSource("events");
+    source.addEventListener("state", (event) => handlers.state(JSON.parse(event.data)));
+    source.addEventListener("beats", (event) => {
+      const beats = JSON.parse(event.data);
+      confirmedAt = Date.now();
+      isConfirmed = true;
+      pollInterval = beats.pollIntervalMillis;
+      failure = null;
+      handlers.beats(beats);
+      reportHealth();
+    });
+    source.addEventListener("poll-error", (event) => {
+      failure = JSON.parse(event.data).message;
+      reportHealth();
+    });
+    source.addEventListener("error", () => {
+      failure = "the connection to 'handoff dashboard' is lost; retrying (its URL changes on restart)";
+      // Reconnect explicitly, because the browser does not retry after an error response.
+      if (source.readyState === EventSource.CLOSED) setTimeout(subscribe, RECONNECT_DELAY);
+      reportHealth();
+    });
+  }
 
   function reportHealth() {
-    const quiet = performance.now() - receivedAt;
-    const isStale = quiet > Math.max(MIN_STALE_AFTER, 4 * pollInterval);
-    const why = pollError ?? (!open ? "the connection to 'handoff dashboard' is lost; retrying (its URL changes on restart)"
-      : isStale ? "no updates received" : null);
-    handlers.health({live: why === null && receivedAt > 0, quiet: receivedAt ? quiet : 0, why: receivedAt || pollError ? why : null});
+    const quiet = Date.now() - confirmedAt;
+    const why = failure ?? (quiet > Math.max(MIN_STALE_AFTER, 4 * pollInterval) ? "no updates received" : null);
+    handlers.health({live: why === null && isConfirmed, quiet, why});
   }
-  const timer = setInterval(reportHealth, 500);
+
+  subscribe();
+  setInterval(reportHealth, 500);
 }

@@ -1,16 +1,23 @@
 /** Lists the clusters of an installation, the least healthy first. */
 
-import {SIGNS, byId, formatTime, html, setAttributes, setText, syncChildren} from "./dom.js";
+import {SIGNS, byId, html, setAttributes, setText, syncChildren} from "./dom.js";
+import {fetchJson, showLiveness} from "./liveness.js";
 
 /** The milliseconds between refreshes. Each refresh costs two calls to the state store per cluster. */
 const REFRESH_INTERVAL = 5000;
 
-let shownAt = null;
+/** The age in milliseconds at which the list is stale, for example because a refresh hangs. */
+const STALE_AFTER = 2 * REFRESH_INTERVAL + 2000;
+
+const openedAt = Date.now();
+let shown = null;
+let failure = null;
+let isRefreshing = false;
 
 function showClusters({where, summary, clusters = []}) {
   setText(byId("where"), where);
   setText(byId("title"), summary);
-  document.title = `${summary} · handoff`;
+  shown = {at: Date.now(), name: "all clusters", verdict: summary};
   syncChildren(byId("clusters"), clusters, (entry) => entry.cluster,
     (entry) => html("li", {},
       html("span", {class: "sign", role: "img"}),
@@ -22,27 +29,26 @@ function showClusters({where, summary, clusters = []}) {
     });
 }
 
-function showError(why) {
-  document.body.classList.toggle("stale", why !== null);
-  byId("stale").hidden = why === null;
-  if (why !== null) {
-    setText(byId("stale"), shownAt ? `Not live: ${why}. Showing the state at ${formatTime(shownAt)}.` : `Nothing can be shown: ${why}.`);
-  }
+function showAge() {
+  const isOld = Date.now() - (shown?.at ?? openedAt) > STALE_AFTER;
+  showLiveness(failure ?? (isOld ? "no updates received" : null), shown);
 }
 
+/** Reads the list again. A hidden tab makes no calls, so its title soon says that it is not live. */
 async function refresh() {
+  if (isRefreshing || (document.hidden && shown)) return;
+  isRefreshing = true;
   try {
-    if (!document.hidden || shownAt === null) {
-      const reply = await fetch("clusters");
-      if (!reply.ok) throw new Error(await reply.text());
-      showClusters(await reply.json());
-      shownAt = Date.now();
-      showError(null);
-    }
+    showClusters(await fetchJson("clusters"));
+    failure = null;
   } catch (error) {
-    showError(error.message);
+    failure = error.message;
   }
-  setTimeout(refresh, REFRESH_INTERVAL);
+  isRefreshing = false;
+  showAge();
 }
 
 refresh();
+setInterval(refresh, REFRESH_INTERVAL);
+setInterval(showAge, 500);
+document.addEventListener("visibilitychange", refresh);

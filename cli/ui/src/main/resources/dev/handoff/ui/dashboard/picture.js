@@ -1,73 +1,88 @@
 /** Draws the nodes as cards that contain their groups, and each address as a pill with a wire to its node. */
 
-import {makeButton, setAttributes, setText, svg, syncChildren, truncateToWidth} from "./dom.js";
+import {makeButton, patchChildren, setAttributes, setText, svg, syncChildren} from "./dom.js";
+import {shortenNames, truncateToWidth, wrapToWidth} from "./labels.js";
+import {describeAvailability, describePresence, describeService} from "./words.js";
 
 const GAP = 18;
 const PAD = 14;
 const HEADER_HEIGHT = 46;
 const LOCATION_HEIGHT = 14;
 const LINE_HEIGHT = 21;
+const NOTE_LINE_HEIGHT = 18;
 const PILL_HEIGHT = 38;
-const WIRE_HEIGHT = 56;
+const PILL_GAP = 10;
 const MIN_CARD_WIDTH = 235;
 const MIN_PILL_WIDTH = 170;
 
 /**
- * Returns the positions of all nodes, groups and addresses. Does not use the DOM, so it can be
- * tested without a browser.
+ * Returns the positions of all nodes, groups and addresses. Each row of cards has its own addresses
+ * directly above it, because a wire that passed behind a card would seem to end there.
  */
-export function computeLayout(view, width) {
-  // In a single-column layout, put the nodes that have an address first. Otherwise the line from an
-  // address to its node would seem to end at the node above.
-  const hasAddress = (node) => Number(width < 2 * MIN_CARD_WIDTH + GAP && (view.addresses ?? []).some((a) => a.node === node.name));
-  const nodes = (view.nodes ?? []).toSorted((a, b) => hasAddress(b) - hasAddress(a));
-  const groups = view.groups ?? [];
-  const addresses = view.addresses ?? [];
-  const ownerless = groups.filter((g) => !g.owner);
-  const nodeCount = nodes.length;
-  const columns = itemsPerRow(nodeCount, width, MIN_CARD_WIDTH);
+function computeLayout(state, width) {
+  const {nodes = [], groups = [], addresses = []} = state.view;
+  const columns = itemsPerRow(nodes.length, width, MIN_CARD_WIDTH);
   const cardWidth = (width - GAP * (columns - 1)) / columns;
-  const perRow = itemsPerRow(addresses.length, width, MIN_PILL_WIDTH);
-  const pillRows = Math.ceil(addresses.length / perRow);
-  const top = addresses.length ? pillRows * (PILL_HEIGHT + 10) - 10 + WIRE_HEIGHT : 0;
+  const wireHeight = columns === 1 ? 24 : 56;
   const placed = {nodes: [], groups: [], addresses: [], height: 0};
 
-  let y = top;
-  for (let first = 0; first < nodeCount; first += columns) {
-    const row = nodes.slice(first, first + columns);
-    const inner = Math.max(28, ...row.map((n) => stackedHeight(groups.filter((g) => g.owner === n.name))));
-    const head = HEADER_HEIGHT + (row.some(describeLocation) ? LOCATION_HEIGHT : 0);
-    row.forEach((node, i) => {
-      const x = i * (cardWidth + GAP);
-      placed.nodes.push({node, x, y, head, width: cardWidth, height: head + inner + PAD});
-      let inside = y + head;
-      for (const group of groups.filter((g) => g.owner === node.name)) {
-        placed.groups.push({group, x: x + PAD, y: inside, width: cardWidth - 2 * PAD, height: groupHeight(group)});
+  let y = 0;
+  for (let first = 0; first < Math.max(1, nodes.length); first += columns) {
+    const cards = nodes.slice(first, first + columns).map((node, i) => ({
+      node, x: i * (cardWidth + GAP), width: cardWidth,
+      groups: groups.filter((g) => g.owner === node.name),
+      note: wrapToWidth(describeNode(node, state), cardWidth - 2 * PAD - 8),
+    }));
+    const pointingTo = (card) => addresses.filter((a) => a.node === card.node.name);
+    const unwired = first === 0 ? addresses.filter((a) => !nodes.some((n) => n.name === a.node)) : [];
+    const pills = placePills([...unwired, ...cards.flatMap(pointingTo)], y, width);
+    y = pills.length ? pills.at(-1).y + PILL_HEIGHT + wireHeight : y;
+    const head = HEADER_HEIGHT + (cards.some((card) => describeLocation(card.node)) ? LOCATION_HEIGHT : 0);
+    const noteHeight = (card) => card.note.length ? card.note.length * NOTE_LINE_HEIGHT + 10 : 0;
+    const height = head + PAD + Math.max(28, ...cards.map((card) => noteHeight(card) + stackedHeight(card.groups)));
+    for (const card of cards) {
+      placed.nodes.push(Object.assign(card, {y, head, height}));
+      let inside = y + head + noteHeight(card);
+      for (const group of card.groups) {
+        placed.groups.push({group, x: card.x + PAD, y: inside, width: cardWidth - 2 * PAD, height: groupHeight(group)});
         inside += groupHeight(group) + 10;
       }
-    });
-    y += head + inner + PAD + GAP;
+    }
+    for (const pill of pills) {
+      const card = cards.find((each) => each.node.name === pill.address.node);
+      placed.addresses.push({
+        ...pill, state: classifyAddress(pill.address, card, groups), wire: card ? wirePath(pill, card, pointingTo(card)) : null,
+      });
+    }
+    y += height + GAP;
   }
-  for (const group of ownerless) {
+  for (const group of groups.filter((g) => !g.owner)) {
     placed.groups.push({group, x: 0, y, width: Math.min(width, 420), height: groupHeight(group)});
-    y += groupHeight(group) + 10;
+    y += groupHeight(group) + GAP;
   }
+  // Keep the order of the spec, so that a group's element is not moved, and keeps the focus.
+  placed.groups.sort((a, b) => groups.indexOf(a.group) - groups.indexOf(b.group));
+  placed.height = Math.max(0, y - GAP + 4);
+  return placed;
+}
+
+/** Returns the positions of addresses in centered rows that begin at `top`. */
+function placePills(addresses, top, width) {
+  const perRow = itemsPerRow(addresses.length, width, MIN_PILL_WIDTH);
   const pillWidth = Math.min(300, (width - GAP * (perRow - 1)) / perRow);
-  addresses.forEach((address, i) => {
+  return addresses.map((address, i) => {
     const row = Math.floor(i / perRow);
     const inRow = Math.min(perRow, addresses.length - row * perRow);
     const x = (width - pillWidth * inRow - GAP * (inRow - 1)) / 2 + (i % perRow) * (pillWidth + GAP);
-    const top = row * (PILL_HEIGHT + 10);
-    const group = groups.find((g) => (g.resources ?? []).includes(address.name));
-    const nodeCard = placed.nodes.find((n) => n.node.name === address.node);
-    placed.addresses.push({
-      address, x, y: top, width: pillWidth,
-      state: !address.known ? "unknown" : !nodeCard ? "nowhere" : group && (group.owner !== address.node || group.availability.state !== "served") ? "astray" : "home",
-      wire: nodeCard ? wirePath(x + pillWidth / 2, top + PILL_HEIGHT, nodeCard, placed.addresses.length, addresses.length) : null,
-    });
+    return {address, x, y: top + row * (PILL_HEIGHT + PILL_GAP), width: pillWidth};
   });
-  placed.height = Math.max(0, y - GAP + 4);
-  return placed;
+}
+
+function classifyAddress(address, card, groups) {
+  if (!address.known) return "unknown";
+  if (!card) return "nowhere";
+  const group = groups.find((g) => (g.resources ?? []).includes(address.name));
+  return group && (group.owner !== address.node || group.availability.state !== "served") ? "astray" : "home";
 }
 
 /**
@@ -90,17 +105,17 @@ const groupHeight = (group) => 34 + LINE_HEIGHT * serviceNames(group).length + (
 
 const stackedHeight = (groups) => groups.reduce((sum, g) => sum + groupHeight(g) + 10, groups.length ? -10 : 0);
 
-function wirePath(x, y, nodeCard, index, all) {
-  const endX = nodeCard.x + nodeCard.width / 2 + (index - (all - 1) / 2) * 14;
-  const endY = nodeCard.y;
-  const bend = (endY - y) * 0.55;
-  return `M${x} ${y}C${x} ${y + bend} ${endX} ${endY - bend} ${endX} ${endY}`;
+function wirePath(pill, card, addressesOfCard) {
+  const [x, y] = [pill.x + pill.width / 2, pill.y + PILL_HEIGHT];
+  const endX = card.x + card.width / 2 + (addressesOfCard.indexOf(pill.address) - (addressesOfCard.length - 1) / 2) * 14;
+  const bend = (card.y - y) * 0.55;
+  return `M${x} ${y}C${x} ${y + bend} ${endX} ${card.y - bend} ${endX} ${card.y}`;
 }
 
-/** Draws the diagram. Calls `onSelect` with the {kind, name} of a clicked node or group. */
-export function draw(root, view, selection, onSelect) {
+/** Draws the diagram. Calls `onSelect` with the {kind, name} of a clicked node or group, and the event. */
+export function draw(root, state, selection, onSelect) {
   const width = Math.max(280, root.clientWidth || 640);
-  const placed = computeLayout(view, width);
+  const placed = computeLayout(state, width);
   // Turn off animations when the width has changed, so that a window resize does not look like a move.
   root.classList.toggle("still", root.dataset.width !== String(width));
   root.dataset.width = width;
@@ -109,12 +124,24 @@ export function draw(root, view, selection, onSelect) {
   const wired = placed.addresses.filter((a) => a.wire);
   syncChildren(wires, wired.flatMap((a) => [{...a, kind: "wire"}, {...a, kind: "flow"}]),
     (a) => `${a.kind}-${a.address.name}`, () => svg("path"), drawWire);
+  // Assume a larger font for a node's name, because the bold digits of an instance id are wider than
+  // average letters.
+  const nodeLabels = shortenAll(placed.nodes, ({node}) => node.name, (n) => n.width - 62 - estimateStateWidth(n.node), 16.5);
+  const groupLabels = shortenAll(placed.groups, ({group}) => group.name, (g) => g.width - 44 - 8 * groupAppearance(g.group).word.length, 16);
+  const addressLabels = shortenAll(placed.addresses, ({address}) => address.name, (a) => a.width - 30, 16);
   syncChildren(nodes, placed.nodes, (n) => n.node.name, (n) => createNode(n, onSelect),
-    (element, n) => drawNode(element, n, view, selection));
+    (element, n) => drawNode(element, n, nodeLabels.get(n.node.name), selection));
   syncChildren(groups, placed.groups, (g) => g.group.name, (g) => createGroup(g, onSelect),
-    (element, g) => drawGroup(element, g, selection));
-  syncChildren(addresses, placed.addresses, (a) => a.address.name, createAddress, drawAddress);
+    (element, g) => drawGroup(element, g, groupLabels.get(g.group.name), selection));
+  syncChildren(addresses, placed.addresses, (a) => a.address.name, createAddress,
+    (element, a) => drawAddress(element, a, addressLabels.get(a.address.name)));
 }
+
+/** Returns distinct labels for the items, which all fit the item that has the least room. */
+const shortenAll = (items, nameOf, roomOf, fontSize) => shortenNames(items.map(nameOf), Math.min(...items.map(roomOf)), fontSize);
+
+/** Creates a card's frame. Its tooltip is hidden from screen readers, which get the description. */
+const createFrame = (radius) => svg("rect", {class: "frame", rx: radius, "aria-hidden": "true"}, svg("title"));
 
 function ensureLayers(root, names) {
   if (!root.firstElementChild) {
@@ -131,16 +158,14 @@ function drawWire(element, a) {
 function createNode({node}, onSelect) {
   return makeButton(
     svg("g", {},
-      svg("rect", {class: "frame", rx: 12}),
+      createFrame(12),
       svg("circle", {class: "sign-of-life", r: 5, cx: 20, cy: 23}),
       svg("text", {class: "name", x: 34, y: 28}),
       svg("text", {class: "soft small", "text-anchor": "end", y: 28}),
       svg("text", {class: "where soft small", x: 34, y: 45}),
-      svg("text", {class: "soft", x: PAD + 4})),
-    () => onSelect({kind: "node", name: node.name}));
+      svg("text", {class: "soft"})),
+    (event) => onSelect({kind: "node", name: node.name}, event));
 }
-
-export const AVAILABILITY = {served: "served", fallback: "NAT gateway", "not-served": "NOT SERVED", unknown: "not known"};
 
 /** Returns a group's status label and colour class, based on its availability. */
 function groupAppearance({state, availability}) {
@@ -148,64 +173,69 @@ function groupAppearance({state, availability}) {
   if (availability.outage === "transient" || (state === "moving" && !availability.outage)) {
     return {word: state === "moving" ? "moving" : "starting", colour: "moving"};
   }
-  return {word: AVAILABILITY[availability.state], colour: availability.state};
+  return {word: describeAvailability(availability), colour: availability.probablyDown ? "not-served" : availability.state};
 }
 
-/** Returns the state of a node's link to each peer, as text. */
-export const describeLinks = (node) => Object.entries(node.link ?? {}).map(([peer, state]) => `${peer}: ${LINK[state]}`);
-const LINK = {up: "up", failsafe: "up, but that node cannot reach the store", down: "down", lost: "down", released: "down"};
+const isDraining = (node) => node.presence === "online" && node.member?.state === "draining";
 
-export const PRESENCE = {online: "online", overdue: "no recent heartbeat", unreachable: "UNREACHABLE", "shut-down": "shut down", "never-seen": "never seen"};
+const describeState = (node) => isDraining(node) ? `draining${node.standby ? ", standby" : ""}` : describePresence(node);
 
-function drawNode(element, {node, x, y, head, width, height: boxHeight}, view, selection) {
-  const ownedGroups = (view.groups ?? []).filter((g) => g.owner === node.name).map((g) => g.name);
-  const draining = node.presence === "online" && node.member?.state === "draining";
-  const state = (draining ? "draining" : PRESENCE[node.presence]) + (node.standby ? ", standby" : "");
+const estimateStateWidth = (node) => describeState(node).length * (node.presence === "unreachable" || node.poweredOff ? 9 : 7);
+
+function drawNode(element, {node, groups, note, x, y, head, width, height: boxHeight}, label, selection) {
+  const ownedGroups = groups.map((g) => g.name);
   const isSelected = selection?.kind === "node" && selection.name === node.name;
   setAttributes(element, {
-    class: `node ${node.presence} ${node.standby ? "standby" : ""} ${draining ? "draining" : ""} ${isSelected ? "chosen" : ""}`,
+    class: `node ${node.poweredOff ? "unreachable" : node.presence} ${node.standby ? "standby" : ""} ${isDraining(node) ? "draining" : ""} ${isSelected ? "chosen" : ""}`,
     transform: `translate(${x} ${y})`,
     "aria-pressed": isSelected,
     // A card's accessible name is its visible text, which users of voice control speak (WCAG 2.5.3).
     // The description adds what only the drawing shows, and the name in full.
     "aria-description": `node ${node.name}${ownedGroups.length ? ", owns " + ownedGroups.join(", ") : ""}`,
   });
-  const [frame, , name, presence, where, idle] = element.children;
+  const [frame, , name, presence, where, noteText] = element.children;
   setAttributes(frame, {width, height: boxHeight});
+  setText(frame.firstChild, `${node.name}: ${describeState(node)}`);
   setAttributes(presence, {x: width - PAD - 4});
-  // Assume a larger font when truncating the name, because the bold digits of an instance id are wider
-  // than average letters.
-  setText(name, truncateToWidth(node.name, width - 62 - state.length * (node.presence === "unreachable" ? 9 : 6.6), 16.5));
-  setText(presence, state);
+  setText(name, label);
+  setText(presence, describeState(node));
   setText(where, truncateToWidth(describeLocation(node), width - 34 - PAD, 10.5));
-  setAttributes(idle, {y: head + 18});
-  setText(idle, ownedGroups.length ? "" : truncateToWidth(describeReadiness(node, view), width - 2 * PAD));
+  patchChildren(noteText, note.map((line, i) =>
+    svg("tspan", {x: PAD + 4, y: head + 14 + i * NOTE_LINE_HEIGHT}, i < note.length - 1 ? `${line} ` : line)));
 }
 
-/** Describes whether a node that owns no group could take over, and if not, why. */
-function describeReadiness(node, view) {
+/**
+ * Returns the note on a node's card: why Handoff has powered it off, or whether a node that owns no
+ * group could take over.
+ */
+function describeNode(node, {view: {groups = []}, suspension, powerOffs}) {
+  if (node.poweredOff) return powerOffs[node.name];
+  if (groups.some((g) => g.owner === node.name)) return "";
   if (node.presence !== "online") return "cannot take over";
   if (node.standby) return "kept empty: standby";
+  if (suspension) return `takes nothing over while ${suspension}`;
   if (node.member) return node.member.state === "joining" ? "joining" : node.member.detail;
-  const ineligible = (view.groups ?? []).flatMap((g) => (g.ineligible ?? [])
-    .filter((bar) => bar.node === node.name).map((bar) => `not ${g.name}: ${bar.why}`));
-  if (ineligible.length) return ineligible.join(", ");
-  const lastResort = (view.groups ?? []).find((g) => g.lastResort?.[node.name]);
-  return lastResort ? `takes over if ${lastResort.owner} fails` : "ready to take over";
+  const bars = groups.flatMap((g) => (g.ineligible ?? []).filter((bar) => bar.node === node.name).map(({why}) => ({group: g.name, why})));
+  if (bars.length) {
+    return [...Map.groupBy(bars, (bar) => bar.why)].map(([why, same]) => `not ${same.map((bar) => bar.group).join(", ")}: ${why}`).join("; ");
+  }
+  const lastResort = groups.find((g) => g.lastResort?.[node.name]);
+  if (lastResort) return `takes over if ${lastResort.owner} fails`;
+  return groups.some((g) => g.managed && g.backups?.includes(node.name)) ? "ready to take over" : "";
 }
 
 function createGroup({group}, onSelect) {
   return makeButton(
     svg("g", {},
-      svg("rect", {class: "frame", rx: 8}),
+      createFrame(8),
       svg("rect", {class: "stripe", width: 4, rx: 2, x: 7, y: 8}),
       svg("text", {class: "name", x: 20, y: 23}),
       svg("text", {class: "state small", "text-anchor": "end", y: 23}),
       svg("g", {})),
-    () => onSelect({kind: "group", name: group.name}));
+    (event) => onSelect({kind: "group", name: group.name}, event));
 }
 
-function drawGroup(element, {group, x, y, width, height: boxHeight}, selection) {
+function drawGroup(element, {group, x, y, width, height: boxHeight}, label, selection) {
   const isSelected = selection?.kind === "group" && selection.name === group.name;
   setAttributes(element, {
     class: `group ${groupAppearance(group).colour} ${isSelected ? "chosen" : ""}`,
@@ -217,9 +247,20 @@ function drawGroup(element, {group, x, y, width, height: boxHeight}, selection) 
   setAttributes(frame, {width, height: boxHeight});
   setAttributes(stripe, {height: boxHeight - 16});
   setAttributes(state, {x: width - 12});
-  setText(name, truncateToWidth(group.name, width - 120, 14));
+  setText(frame.firstChild, [`${group.name}: ${groupAppearance(group).word}`, ...serviceNames(group)].join("\n"));
+  setText(name, label);
   setText(state, groupAppearance(group).word);
-  syncChildren(list, serviceNames(group), (m) => m, createServiceRow, (line, m) => drawServiceRow(line, m, group, width));
+  const services = serviceNames(group).map((service) => findShownService(service, group));
+  const labels = shortenAll(services, (s) => s.name, (s) => width - 54 - 6.4 * describeService(s).length, 13);
+  syncChildren(list, services, (s) => s.name, createServiceRow,
+    (line, s) => drawServiceRow(line, s, labels.get(s.name), 40 + LINE_HEIGHT * services.indexOf(s), width));
+}
+
+/** Returns a service's status on the node that runs its group. Without such a node, it is stopped. */
+function findShownService(name, group) {
+  const node = group.despiteStop ? group.availability.node : group.owner;
+  const service = group.services.find((s) => s.name === name && s.node === node) ?? {name, state: "stopped"};
+  return group.owner ? service : {...service, failCount: 0};
 }
 
 function createServiceRow() {
@@ -227,32 +268,15 @@ function createServiceRow() {
     svg("text", {class: "soft small", "text-anchor": "end"}));
 }
 
-function drawServiceRow(line, name, group, width) {
-  const all = group.services.filter((s) => s.name === name);
-  const node = group.despiteStop ? group.availability.node : group.owner;
-  const service = all.find((s) => s.node === node) ?? all[0];
-  const state = node ? service.state : "stopped";
-  const hasFailures = service.failCount > 0 && group.owner;
-  const middle = 40 + LINE_HEIGHT * serviceNames(group).indexOf(name);
-  const [mark, label, words] = line.children;
-  setAttributes(line, {class: `member ${state} ${hasFailures ? "failing" : ""}`});
+function drawServiceRow(line, service, label, middle, width) {
+  const [mark, name, words] = line.children;
+  setAttributes(line, {class: `member ${service.state} ${service.failCount ? "failing" : ""}`});
   setAttributes(mark, {cy: middle});
-  setAttributes(label, {y: middle + 4.5});
+  setAttributes(name, {y: middle + 4.5});
   setAttributes(words, {x: width - 12, y: middle + 4});
-  setText(label, truncateToWidth(name, width - 160));
-  setText(words, hasFailures ? `${state}, failed ${formatFailCount(service)}` : state);
+  setText(name, label);
+  setText(words, describeService(service));
 }
-
-/**
- * The number that represents an infinite score or threshold in JSON. It is also the fail count
- * after a failed start.
- */
-export const INFINITY = 1_000_000;
-
-/** Returns the text that follows the word "failed", for example "2 of 3", "2×" or "to start". */
-export const formatFailCount = ({failCount, threshold}) =>
-  failCount >= INFINITY ? "to start"
-    : failCount <= threshold && threshold < INFINITY ? `${failCount} of ${threshold}` : `${failCount}×`;
 
 function createAddress() {
   return svg("g", {}, svg("rect", {class: "frame", rx: PILL_HEIGHT / 2, height: PILL_HEIGHT}),
@@ -260,7 +284,7 @@ function createAddress() {
     svg("text", {class: "soft small", "text-anchor": "middle", y: 31}), svg("title"));
 }
 
-function drawAddress(element, {address, x, y, width, state}) {
+function drawAddress(element, {address, x, y, width, state}, label) {
   setAttributes(element, {class: `address ${state}`, transform: `translate(${x} ${y})`, role: "img",
     "aria-label": `address ${address.name}, ${address.description}: ${address.place}`});
   const [frame, name, kind, title] = element.children;
@@ -268,7 +292,7 @@ function drawAddress(element, {address, x, y, width, state}) {
   setAttributes(name, {x: width / 2});
   setAttributes(kind, {x: width / 2});
   const where = state === "home" ? address.description : address.place;
-  setText(name, truncateToWidth(address.name, width - 30, 14));
+  setText(name, label);
   setText(kind, truncateToWidth(where, width - 30, 11.5));
   setText(title, `${address.name}: ${address.description}, ${address.place}`);
 }

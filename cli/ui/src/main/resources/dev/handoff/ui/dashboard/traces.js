@@ -1,9 +1,8 @@
 /** Draws each node's heartbeats as a scrolling trace. */
 
-import {
-  formatDuration, html, parseMillis, parseTime, setAttributes, setText, svg, syncChildren,
-  truncateToWidth,
-} from "./dom.js";
+import {html, setAttributes, setText, svg, syncChildren} from "./dom.js";
+import {formatDuration, parseMillis, parseTime} from "./format.js";
+import {shortenNames} from "./labels.js";
 
 const HEIGHT = 40;
 const BASELINE = 26;
@@ -21,7 +20,8 @@ export class BeatTraces {
   #beat = {interval: 2000, timeout: 8000};
   #serverClockOffset = 0;
   #lastDrawn = 0;
-  #frozenAt = null;
+  #lastPollAt = 0;
+  #isLive = false;
 
   constructor(list) {
     this.#list = list;
@@ -40,19 +40,20 @@ export class BeatTraces {
     this.#beat = beat;
   }
 
-  /** Pauses scrolling while the data is stale, so that the traces do not appear live. */
+  /** Sets whether the data is current. Time stands still at the last poll while it is not. */
   set live(live) {
-    this.#frozenAt = live ? null : this.#frozenAt ?? this.now();
+    this.#isLive = live;
   }
 
-  /** Returns the estimated server time, in milliseconds since the epoch. */
+  /** Returns the estimated server time, in milliseconds since the epoch, or 0 before the first poll. */
   now() {
-    return Date.now() + this.#serverClockOffset;
+    return this.#isLive ? Date.now() + this.#serverClockOffset : this.#lastPollAt;
   }
 
   /** Adds newly received heartbeats, and redraws the traces. */
   add({at: moment, beatTraces}) {
-    this.#serverClockOffset = parseTime(moment) - Date.now();
+    this.#lastPollAt = parseTime(moment);
+    this.#serverClockOffset = this.#lastPollAt - Date.now();
     const oldest = this.now() - traceWindowMillis(this.#beat.interval) - 5000;
     for (const trace of beatTraces) {
       const known = this.#nodes.get(trace.node) ?? {ticks: []};
@@ -63,12 +64,14 @@ export class BeatTraces {
       this.#nodes.set(trace.node, {
         ...trace,
         quietSince: parseTime(trace.quietSince),
+        wasHeard: known.wasHeard || newTicks.length > 0,
         ticks: [...known.ticks, ...newTicks].filter((tick) => tick.at > oldest),
       });
     }
     const names = new Set(beatTraces.map((s) => s.node));
     [...this.#nodes.keys()].filter((name) => !names.has(name)).forEach((n) => this.#nodes.delete(n));
     syncChildren(this.#list, [...this.#nodes.values()], (n) => n.node, createTraceRow, (row, n) => this.#drawTrace(row, n));
+    this.#scrollTraces();
   }
 
   #millisSinceLastBeat(node) {
@@ -101,24 +104,24 @@ export class BeatTraces {
     setAttributes(quietLine, {d: quiet ? `M${x(node.quietSince)} ${BASELINE}H${width}` : ""});
     picture.quietSince = quiet ? node.quietSince : null;
     setAttributes(silence, {height: HEIGHT});
-    setText(name, truncateToWidth(node.node, name.clientWidth, 17));
+    setText(name, shortenNames(this.#nodes.keys(), name.clientWidth, 17).get(node.node));
     setAttributes(name, {title: node.node});
     setText(words, this.#describeBeats(node));
     setAttributes(row, {class: `trace ${this.#isMissingBeats(node) ? "quiet" : ""}`});
     setAttributes(picture, {"aria-label": `heartbeats of ${node.node}: ${this.#isMissingBeats(node) ? "missing" : "regular"}`});
-    this.#scrollTraces();
   }
 
   #describeBeats(node) {
     if (node.latest.boot == null) return "no heartbeat yet";
     if (node.presence === "shut-down") return "shut down";
     const quiet = this.#millisSinceLastBeat(node);
-    return this.#isMissingBeats(node) ? `none for ${formatDuration(Math.round(quiet / 1000) * 1000)}`
+    // If this page has seen no heartbeat, the silence may have begun before anyone noticed it.
+    return this.#isMissingBeats(node) ? `none for ${node.wasHeard ? "" : "≥ "}${formatDuration(Math.round(quiet / 1000) * 1000)}`
       : describeBeatInterval(node.ticks);
   }
 
   #scrollTraces() {
-    const now = this.#frozenAt ?? this.now();
+    const now = this.now();
     for (const row of this.#list.children) {
       const picture = row.children[1];
       const [, silence, moving] = picture.children;

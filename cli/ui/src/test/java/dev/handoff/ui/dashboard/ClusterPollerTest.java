@@ -108,7 +108,9 @@ final class ClusterPollerTest {
   void dayWithTooManyEntriesIsMarkedAsCut() {
     contact.newestEntry = 1_000;
     contact.journal = returns(1_000);
-    assertFalse(Objects.requireNonNull(poller.poll().state()).cut());
+    DashboardState whole = Objects.requireNonNull(poller.poll().state());
+    assertFalse(whole.cut());
+    assertEquals(1_000, whole.journal().size());
 
     contact.newestEntry = 1_001;
     contact.journal = returns(1_001);
@@ -161,11 +163,26 @@ final class ClusterPollerTest {
     assertEquals(0, poller.poll().beatTraces().getFirst().ticks().size());
   }
 
+  @Test
+  void aNewWatcherSkipsASnapshotFromBeforeAPause() throws InterruptedException {
+    try (SnapshotPublisher publisher = new SnapshotPublisher(contact, clock)) {
+      assertEquals(0, publisher.addWatcher());
+      long polled = publisher.awaitSnapshotAfter(0, Duration.ofMinutes(1)).number();
+      assertEquals(0, publisher.addWatcher());
+
+      // The publisher's lock keeps the next poll from publishing its result.
+      synchronized (publisher) {
+        clock.passes(Duration.ofHours(1));
+        assertTrue(publisher.addWatcher() >= polled);
+      }
+    }
+  }
+
   /** A manually advanced clock. */
   private static final class Clock implements Time {
-    private Duration passed = Duration.ZERO;
+    private volatile Duration passed = Duration.ZERO;
 
-    void passes(Duration time) {
+    synchronized void passes(Duration time) {
       passed = passed.plus(time);
     }
 

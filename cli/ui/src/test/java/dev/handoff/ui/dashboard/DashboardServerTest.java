@@ -68,23 +68,14 @@ final class DashboardServerTest {
   }
 
   @ParameterizedTest
-  @ValueSource(
-      strings = {
-        "page.js",
-        "feed.js",
-        "picture.js",
-        "traces.js",
-        "timeline.js",
-        "panel.js",
-        "dom.js"
-      })
+  @ValueSource(strings = {"page.js", "list.js"})
   void servesAllScriptImports(String script) throws Exception {
     HttpResponse<String> reply = get(script);
 
     assertEquals("text/javascript; charset=utf-8", header(reply, "Content-Type"));
     Matcher imported = Pattern.compile("from \"\\./([a-z]+\\.js)\"").matcher(reply.body());
     while (imported.find()) {
-      assertEquals(200, get(imported.group(1)).statusCode(), imported.group(1));
+      servesAllScriptImports(imported.group(1));
     }
   }
 

@@ -4,8 +4,12 @@ import static dev.handoff.ui.dashboard.SampleViews.group;
 import static dev.handoff.ui.dashboard.SampleViews.node;
 import static dev.handoff.ui.dashboard.SampleViews.view;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertLinesMatch;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.handoff.controller.SimulatedCluster;
+import dev.handoff.events.OperatorCommand;
+import dev.handoff.ui.client.ClusterClientException;
 import dev.handoff.ui.status.ClusterHealth.Level;
 import dev.handoff.ui.status.ClusterView.NodeView;
 import dev.handoff.ui.status.GroupState;
@@ -95,7 +99,40 @@ final class HeadlineTest {
 
     assertEquals(Level.MOVING, headline.level());
     assertEquals("web moves: moving addresses: a is unreachable.", headline.title());
-    assertTrue(headline.notes().contains("a is UNREACHABLE."), headline.notes()::toString);
+    assertEquals(List.of("a is UNREACHABLE.", "1 of 2 nodes are online."), headline.notes());
+  }
+
+  @Test
+  void silenceOfAllNodesHasAdviceBeforeAnyAlert() throws ClusterClientException {
+    SimulatedCluster cluster = SimulatedCluster.after("serving");
+    cluster.crash("node-a");
+    cluster.crash("node-b");
+    cluster.passAMinute();
+
+    Headline headline = Headline.of(new SimulatedClient(cluster).status());
+
+    assertEquals(List.of(), headline.alerts());
+    assertEquals("web is probably DOWN: node-a has stopped sending heartbeats.", headline.title());
+    assertTrue(headline.notes().getFirst().contains("handoff manual all-unreachable"));
+  }
+
+  @Test
+  void groupsWithTheSameProblemShareOneNote() throws ClusterClientException {
+    SimulatedCluster cluster = SimulatedCluster.beforeTheFirstApply(SampleViews.LONG_NAMES);
+    SimulatedClient client = new SimulatedClient(cluster);
+    client.operate(OperatorCommand.Apply.ofSpec(cluster.spec()));
+    client.passScheduledMinutes(1);
+    client.operate(new OperatorCommand.Standby("prod-frankfurt-b-proxy-node", true));
+    client.operate(new OperatorCommand.Standby("prod-frankfurt-c-proxy-node", true));
+    client.passScheduledMinutes(2);
+
+    assertLinesMatch(
+        List.of(
+            ".*shop.*, .*mail.*, .*wiki.* cannot fail over: no other node can take over.",
+            ".*-b-.* is on standby until 'handoff online .*'.",
+            ".*-c-.* is on standby until 'handoff online .*'.",
+            "3 of 3 nodes are online."),
+        Headline.of(client.status()).notes());
   }
 
   @Test

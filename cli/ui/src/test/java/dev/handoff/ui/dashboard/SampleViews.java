@@ -48,6 +48,27 @@ public final class SampleViews {
                   """))
           .spec();
 
+  /** Three nodes with one group each, whose long names differ only in the middle. */
+  public static final ClusterSpec LONG_NAMES =
+      ((SpecResult.Valid)
+              SpecReader.read(
+                  "prod.yaml",
+                  """
+                  cluster: prod
+                  nodes:
+                    prod-frankfurt-a-proxy-node: {interface: eni-1}
+                    prod-frankfurt-b-proxy-node: {interface: eni-2}
+                    prod-frankfurt-c-proxy-node: {interface: eni-3}
+                  groups:
+                    production-shop-frontend-group:
+                      resources: {shop-ip: {type: private-ip, address: 10.0.0.51, prefix: none}}
+                    production-mail-frontend-group:
+                      resources: {mail-ip: {type: private-ip, address: 10.0.0.52, prefix: none}}
+                    production-wiki-frontend-group:
+                      resources: {wiki-ip: {type: private-ip, address: 10.0.0.53, prefix: none}}
+                  """))
+          .spec();
+
   private SampleViews() {}
 
   /** Returns a healthy cluster. */

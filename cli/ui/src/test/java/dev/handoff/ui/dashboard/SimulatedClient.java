@@ -1,7 +1,9 @@
 package dev.handoff.ui.dashboard;
 
 import dev.handoff.controller.SimulatedCluster;
+import dev.handoff.controller.evaluation.Evaluation;
 import dev.handoff.controller.evaluation.Operator;
+import dev.handoff.controller.evaluation.Trigger;
 import dev.handoff.controller.explain.Explain;
 import dev.handoff.controller.explain.PlacementExplanation;
 import dev.handoff.controller.liveness.Evidence;
@@ -47,6 +49,14 @@ public record SimulatedClient(SimulatedCluster cluster) implements ClusterClient
         + headline.title()
         + " "
         + String.join(" ", headline.notes());
+  }
+
+  /** Lets minutes pass, each of which ends with a scheduled run of the controller. */
+  public void passScheduledMinutes(int minutes) {
+    for (int minute = 0; minute < minutes; minute++) {
+      cluster.passAMinute();
+      new Evaluation(cluster.ports()).run(cluster.spec().cluster(), Trigger.SCHEDULE);
+    }
   }
 
   @Override

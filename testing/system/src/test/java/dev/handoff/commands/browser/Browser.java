@@ -160,6 +160,21 @@ public final class Browser implements AutoCloseable {
     new Actions(driver, Duration.ZERO).click(element).perform();
   }
 
+  /** Presses the mouse button on an element, and releases it after an action. */
+  public void clickSlowly(String selector, Runnable whilePressed) {
+    WebElement element = driver.findElement(By.cssSelector(selector));
+    new Actions(driver, Duration.ZERO).clickAndHold(element).perform();
+    whilePressed.run();
+    new Actions(driver, Duration.ZERO).release().perform();
+  }
+
+  /** Saves further downloads in a directory. */
+  public void downloadTo(Path directory) {
+    driver.executeCdpCommand(
+        "Browser.setDownloadBehavior",
+        Map.of("behavior", "allow", "downloadPath", directory.toAbsolutePath().toString()));
+  }
+
   /** Types characters, or presses {@link org.openqa.selenium.Keys}. */
   public void press(CharSequence... keys) {
     new Actions(driver).sendKeys(keys).perform();
