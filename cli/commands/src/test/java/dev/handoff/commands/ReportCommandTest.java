@@ -52,7 +52,7 @@ final class ReportCommandTest {
     assertTrue(written.out().contains("unplanned " + lasted + " (1 outage)"), written::toString);
     assertTrue(Files.readString(account.file("month.html")).contains("<td>" + lasted + "</td>"));
     String failover = run("report --output -").out();
-    assertTrue(failover.contains("<td>unplanned, " + lasted + ", from "), failover);
+    assertTrue(failover.contains("<td>unplanned, " + lasted + "</td>"), failover);
     assertTrue(failover.contains("served there " + lasted + " after the fault"), failover);
   }
 

@@ -18,7 +18,6 @@ import dev.handoff.controller.port.NodeChannel.NodeReading;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.events.Alert;
 import dev.handoff.events.Beat;
-import dev.handoff.events.JournalEntry;
 import dev.handoff.events.OperatorCommand;
 import dev.handoff.events.spec.Address;
 import dev.handoff.events.spec.ClusterSpec;
@@ -344,11 +343,6 @@ public final class Lab implements AutoCloseable {
         Map.of(),
         Duration.ZERO,
         controllerPorts.time().now());
-  }
-
-  /** Returns the newest journal entries, oldest first. */
-  public List<JournalEntry> journal(int limit) {
-    return controllerPorts.journal().newest(spec.cluster(), limit);
   }
 
   /** Returns the newest journal entries within the query's bounds. */

@@ -108,6 +108,10 @@ final class OperateTest {
     terminal.done("report httpd -o " + report);
     terminal.assertOutput(report + ": web: ");
     assertTrue(report.toFile().length() > 1_000);
+    terminal.done("report --since 1h -o " + report);
+    terminal.assertOutput(" % served; unplanned ");
+    terminal.assertOutput("The journal can answer only from ");
+    terminal.awaitOutput("report --since 1h --json", "\"type\":\"service-failed\"");
     assertEquals(ExitCode.FAILED, terminal.run("report", "--epoch", "99"));
     terminal.assertError("the journal has no handover with epoch 99");
     terminal.awaitOutput(

@@ -44,9 +44,10 @@ record LastApply(@Nullable String appliedBy, Instant appliedAt) {
     if (record.isDestroyed()) {
       return Optional.empty();
     }
-    return record.alerting().latestApply() instanceof LatestApply change
-        ? Optional.of(new LastApply(change.by(), change.at()))
-        : findCreation(cluster, record);
+    LatestApply change = record.alerting().latestApply();
+    return change == null
+        ? findCreation(cluster, record)
+        : Optional.of(new LastApply(change.by(), change.at()));
   }
 
   /** Reads only the entries from the moment of the creation, however long the journal is. */

@@ -1,6 +1,8 @@
 package dev.handoff.lab.screen;
 
 import dev.handoff.controller.evaluation.Operator.Reply;
+import dev.handoff.controller.port.JournalPage;
+import dev.handoff.controller.port.JournalQuery;
 import dev.handoff.dispatch.SystemTime;
 import dev.handoff.events.Alert;
 import dev.handoff.events.JournalEntry;
@@ -86,7 +88,7 @@ final class Prompt {
               .orElse(List.of("explain which group? 'status' lists them"))
               .forEach(out);
       case "mail" -> printLatestAlert();
-      case "history" -> lab.journal(HISTORY_ENTRIES).forEach(this::printJournalEntry);
+      case "history" -> printHistory();
       default -> {
         if (FaultCommandParser.VERBS.contains(words.getFirst())) {
           runFaultCommand(words);
@@ -101,6 +103,14 @@ final class Prompt {
   private void printLatestAlert() {
     List<Alert> alerts = lab.alerts();
     (alerts.isEmpty() ? "no mail has been sent yet" : alerts.getLast().text()).lines().forEach(out);
+  }
+
+  private void printHistory() {
+    JournalPage page = lab.readJournal(JournalQuery.newest(HISTORY_ENTRIES));
+    if (page.isCut()) {
+      out.accept("older entries are left out; 'handoff history' in another terminal shows them");
+    }
+    page.entries().forEach(this::printJournalEntry);
   }
 
   private void printJournalEntry(JournalEntry entry) {

@@ -61,7 +61,8 @@ public final class RecentEntries {
               JournalQuery.newest(JournalQuery.MAX_LIMIT)
                   .withSince(windowStart)
                   .withAfterNumber(newestNumber));
-      if (page.rest() instanceof JournalEntry.Link oldest) {
+      JournalEntry.Link oldest = page.rest();
+      if (oldest != null) {
         entries.clear();
         cutAt = oldest.at();
       }

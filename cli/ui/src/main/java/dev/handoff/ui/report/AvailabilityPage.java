@@ -57,25 +57,37 @@ public final class AvailabilityPage {
   private void appendFigures(GroupAvailability group) {
     html.appendRaw("<section>\n")
         .appendElement("h2", group.group() + ": " + AvailabilityText.describeShare(group));
-    if (group.knownSince() instanceof Instant knownSince) {
+    Instant knownSince = group.knownSince();
+    if (knownSince != null) {
       html.appendRaw("<dl class=\"figures\">\n");
-      appendFigure("served", AvailabilityText.formatDuration(group.served()));
+      appendFigure("served", List.of(AvailabilityText.formatDuration(group.served())));
       for (Kind kind : AvailabilityText.KINDS) {
-        appendFigure(Kebab.of(kind), AvailabilityText.describeTotal(group, kind));
+        appendFigure(
+            Kebab.of(kind),
+            group.spansOf(kind).isEmpty()
+                ? List.of("none")
+                : List.of(
+                    AvailabilityText.formatDuration(group.totalOf(kind)),
+                    AvailabilityText.describeCount(group, kind)));
       }
       html.appendRaw("</dl>\n");
       chart.appendStrip(html, group, knownSince);
     }
+    AvailabilityText.describeOpenOutage(group).ifPresent(this::appendWarning);
     AvailabilityText.describeLimit(group)
         .ifPresentOrElse(
-            limit -> html.appendRaw("<p class=\"limit\">").appendText(limit).appendRaw("</p>\n"),
-            () -> appendNote("The journal covers the whole period."));
+            this::appendWarning, () -> appendNote("The journal covers the whole period."));
     html.appendRaw("</section>\n");
   }
 
-  private void appendFigure(String name, String value) {
-    html.appendRaw("<div>").appendElement("dt", name).appendElement("dd", value);
+  private void appendFigure(String name, List<String> lines) {
+    html.appendRaw("<div>").appendElement("dt", name);
+    lines.forEach(line -> html.appendElement("dd", line));
     html.appendRaw("</div>\n");
+  }
+
+  private void appendWarning(String text) {
+    html.appendRaw("<p class=\"warning\">").appendText(text).appendRaw("</p>\n");
   }
 
   private void appendNote(String text) {

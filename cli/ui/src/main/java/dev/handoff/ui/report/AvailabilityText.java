@@ -36,11 +36,7 @@ public final class AvailabilityText {
       lines.add(
           group.group() + ": " + describeShare(group) + (group.knownSince() == null ? "" : losses));
       describeLimit(group).ifPresent(limit -> lines.add("  " + limit));
-      group.outages().stream()
-          .filter(outage -> outage.until() == null)
-          .forEach(open ->
-              lines.add(
-                  "  It has been down since " + TimeText.formatTimestamp(open.since()) + "."));
+      describeOpenOutage(group).ifPresent(outage -> lines.add("  " + outage));
     }
     return List.copyOf(lines);
   }
@@ -72,17 +68,24 @@ public final class AvailabilityText {
   }
 
   /** Describes the total time of one kind, such as "2 min 5 s (3 outages)". */
-  static String describeTotal(GroupAvailability group, Kind kind) {
+  private static String describeTotal(GroupAvailability group, Kind kind) {
+    return group.spansOf(kind).isEmpty()
+        ? "none"
+        : formatDuration(group.totalOf(kind)) + " (" + describeCount(group, kind) + ")";
+  }
+
+  /** Describes how often time of one kind was lost, such as "3 outages". */
+  static String describeCount(GroupAvailability group, Kind kind) {
     int count = group.spansOf(kind).size();
-    if (count == 0) {
-      return "none";
-    }
-    return "%s (%d %s%s)"
-        .formatted(
-            formatDuration(group.totalOf(kind)),
-            count,
-            kind == Kind.UNKNOWN ? "time" : "outage",
-            count == 1 ? "" : "s");
+    return count + (kind == Kind.UNKNOWN ? " period" : " outage") + (count == 1 ? "" : "s");
+  }
+
+  /** Says since when a group is down, or returns empty if it is not. */
+  static Optional<String> describeOpenOutage(GroupAvailability group) {
+    return group.outages().stream()
+        .filter(outage -> outage.until() == null)
+        .findFirst()
+        .map(open -> "It has been down since " + TimeText.formatTimestamp(open.since()) + ".");
   }
 
   /** Says from when the journal can answer, or returns empty if it covers the whole period. */

@@ -64,8 +64,9 @@ public final class ReportPage {
                     "From, to",
                     nodeNameOrNobody(handover.from()) + " → " + nodeNameOrNobody(handover.to())),
                 List.of("Outcome", Kebab.of(handover.outcome()).replace('-', ' '))));
-    if (report.outage() instanceof Interruption outage) {
-      facts.add(List.of("Outage", describeOutage(outage)));
+    Interruption outage = report.outage();
+    if (outage != null) {
+      facts.addAll(describeOutage(outage));
     }
     facts.addAll(
         List.of(
@@ -79,18 +80,16 @@ public final class ReportPage {
     html.appendNameValueTable(facts);
   }
 
-  private String describeOutage(Interruption outage) {
+  private static List<List<String>> describeOutage(Interruption outage) {
     Instant until = outage.until();
-    String kind = Kebab.of(outage.kind());
-    return until == null
-        ? "%s, since %s, and not over at report time"
-            .formatted(kind, Timestamps.iso(outage.since()))
-        : "%s, %s, from %s to %s"
-            .formatted(
-                kind,
-                AvailabilityText.formatDuration(Duration.between(outage.since(), until)),
-                Timestamps.iso(outage.since()),
-                Timestamps.iso(until));
+    String length =
+        until == null
+            ? "not over at report time"
+            : AvailabilityText.formatDuration(Duration.between(outage.since(), until));
+    return List.of(
+        List.of("Outage", Kebab.of(outage.kind()) + ", " + length),
+        List.of("Down since", Timestamps.iso(outage.since())),
+        List.of("Down until", until == null ? "not yet known" : Timestamps.iso(until)));
   }
 
   private String describeHandoverKind() {
@@ -187,7 +186,8 @@ public final class ReportPage {
 
   private void appendTimelineSection() {
     List<Moment> moments = new ArrayList<>();
-    if (report.outage() instanceof Interruption outage) {
+    Interruption outage = report.outage();
+    if (outage != null) {
       moments.add(new Moment(outage.since(), "the outage of " + outage.group() + " began"));
     }
     report

@@ -168,6 +168,7 @@ final class AvailabilityReportTest {
     String html = renderPage();
 
     assertFalse(html.contains("<img"), html);
+    assertTrue(html.contains("It has been down since 2025-12-31 12:00:00 UTC."), html);
     ReportPageTest.assertSelfContained(html);
   }
 

@@ -114,7 +114,7 @@ final class ReportPageTest {
 
     assertEquals(journal.subList(1, 4), report.excerpt().entries());
     String html = ReportPage.renderHtml(report);
-    assertTrue(html.contains("<td>unplanned, 1 h 59 min 1 s, from 2026-01-01T10:00:00.000Z"), html);
+    assertTrue(html.contains("<td>unplanned, 1 h 59 min 1 s</td>"), html);
     assertTrue(html.contains("<td>the outage of web began</td>"), html);
   }
 

@@ -40,10 +40,6 @@ public record JournalQuery(
     return new JournalQuery(limit, null, null, 0, null);
   }
 
-  public JournalQuery withLimit(int newLimit) {
-    return new JournalQuery(newLimit, since, until, afterNumber, before);
-  }
-
   public JournalQuery withSince(@Nullable Instant time) {
     return new JournalQuery(limit, time, until, afterNumber, before);
   }

@@ -57,7 +57,7 @@ public abstract class JournalContract {
     JournalQuery query = JournalQuery.newest(40).withSince(all.get(10).at());
 
     assertEquals(new JournalPage(all.subList(10, 50), null), journal().read(cluster, query));
-    assertTrue(journal().read(cluster, query.withLimit(39)).isCut());
+    assertTrue(journal().read(cluster, JournalQuery.newest(39).withSince(query.since())).isCut());
   }
 
   @Test

@@ -136,9 +136,11 @@ public final class ObjectStorageJournal implements Journal {
   public List<JournalEntry> readLinked(String cluster, JournalEntry.Link newest, Instant since) {
     List<JournalEntry> entries = new ArrayList<>();
     JournalEntry.Link link = newest;
-    while (link != null
-        && !link.at().isBefore(since)
-        && readEntry(objectNameOf(cluster, link)).orElse(null) instanceof JournalEntry entry) {
+    while (link != null && !link.at().isBefore(since)) {
+      JournalEntry entry = readEntry(objectNameOf(cluster, link)).orElse(null);
+      if (entry == null) {
+        break;
+      }
       entries.add(entry);
       link = entry.previous();
     }
