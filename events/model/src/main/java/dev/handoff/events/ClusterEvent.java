@@ -339,6 +339,7 @@ public sealed interface ClusterEvent {
     public enum Why {
       MAINTENANCE,
       UNMANAGED,
+      NEVER_PASSED,
       NO_HEARTBEATS,
       NO_EVALUATIONS;
 
@@ -346,6 +347,7 @@ public sealed interface ClusterEvent {
         return switch (this) {
           case MAINTENANCE -> "maintenance mode";
           case UNMANAGED -> "the spec has managed: false";
+          case NEVER_PASSED -> "a new service or monitor had never passed";
           case NO_HEARTBEATS -> "no heartbeats reached the controller";
           case NO_EVALUATIONS -> "the controller did not run";
         };

@@ -19,6 +19,7 @@ import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.ClusterEvent.UnknownTimeEnded.Why;
 import dev.handoff.events.Hold;
 import dev.handoff.events.JournalEntry;
+import dev.handoff.events.ResourceReport;
 import dev.handoff.events.WarningKind;
 import dev.handoff.events.spec.GroupSpec;
 import java.time.Duration;
@@ -63,9 +64,23 @@ record GroupFacts(
     if (!group.isManaged()) {
       return Why.UNMANAGED;
     }
-    return !wasDown && liveness.isUnreadable(assignment().owner()) && findCondition().isPresent()
-        ? Why.NO_HEARTBEATS
-        : null;
+    if (findCondition().isEmpty()) {
+      return hasNeverPassed() ? Why.NEVER_PASSED : null;
+    }
+    return !wasDown && liveness.isUnreadable(assignment().owner()) ? Why.NO_HEARTBEATS : null;
+  }
+
+  /**
+   * Returns whether a required service has yet to pass a new check on the owner. That pages nobody,
+   * because the check may be mistyped, but the service may just as well be broken.
+   */
+  private boolean hasNeverPassed() {
+    return liveness.heartbeatOf(assignment().owner()).stream()
+        .flatMap(beat -> beat.resources().stream())
+        .filter(report -> group.requiresResource(report.resource()))
+        .anyMatch(report ->
+            report.neverPassed() != null
+                || (report.proving() && report.state() == ResourceReport.State.STARTING));
   }
 
   /**
@@ -181,7 +196,10 @@ record GroupFacts(
   private Instant startOfFault(Phase.Handover handover) {
     Instant start = handover.faultSince();
     boolean spansAnEntry =
-        stored.availabilityOf(group.name()).filter(it -> start.isBefore(it.lastEntryEnd())).isPresent();
+        stored
+            .availabilityOf(group.name())
+            .filter(it -> start.isBefore(it.lastEntryEnd()))
+            .isPresent();
     return spansAnEntry && beginsFailover() && !(handover.cause() instanceof Cause.Drift)
         ? now.minus(new FaultAge(decided, group, liveness, now).of(storedOwner(), handover.cause()))
         : start;

@@ -472,7 +472,8 @@ public final class Handovers {
         .record()
         .availabilityOf(context.group().name())
         .filter(Availability::isInUnplannedOutage)
-        .filter(it -> it.since().isAfter(it.lastEntryEnd()) || !handover.faultSince().isBefore(it.since()))
+        .filter(it ->
+            it.since().isAfter(it.lastEntryEnd()) || !handover.faultSince().isBefore(it.since()))
         .map(Availability::since)
         .orElse(null);
   }

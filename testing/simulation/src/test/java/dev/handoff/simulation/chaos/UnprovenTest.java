@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import dev.handoff.config.SpecReader;
 import dev.handoff.config.SpecResult;
 import dev.handoff.events.ClusterEvent;
+import dev.handoff.events.ClusterEvent.UnknownTimeEnded.Why;
 import dev.handoff.events.OperatorCommand;
 import dev.handoff.events.WarningKind;
 import dev.handoff.simulation.fault.Fault;
@@ -65,6 +66,13 @@ final class UnprovenTest extends ScriptedCluster {
 
     assertEquals(List.of(), stops);
     assertEquals(List.of(WarningKind.NEVER_PASSED), warnings());
+  }
+
+  @Test
+  void theTimeInWhichAnAddedServiceHasNeverPassedDoesNotCountAsServed() {
+    addExporterThatCannotStart(HTTPD, EXPORTER);
+
+    assertEquals(Why.NEVER_PASSED, record().availabilityOf("web").orElseThrow().unknown());
   }
 
   @Test
