@@ -13,8 +13,10 @@ import org.jspecify.annotations.Nullable;
  */
 public record JournalPage(List<JournalEntry> entries, JournalEntry.@Nullable Link rest) {
 
-  public JournalPage {
-    entries = List.copyOf(entries);
+  // NullAway does not see the annotation of a nested type on a compact constructor.
+  public JournalPage(List<JournalEntry> entries, JournalEntry.@Nullable Link rest) {
+    this.entries = List.copyOf(entries);
+    this.rest = rest;
   }
 
   /** Returns whether older entries within the query's bounds are left out. */
