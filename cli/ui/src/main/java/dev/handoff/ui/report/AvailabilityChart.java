@@ -96,7 +96,8 @@ final class AvailabilityChart {
   }
 
   private static double heightPercent(Duration lasted) {
-    double share = Math.log1p(lasted.toSeconds()) / Math.log1p(FULL_HEIGHT.toSeconds());
+    double share =
+        Math.log1p((double) lasted.toSeconds()) / Math.log1p((double) FULL_HEIGHT.toSeconds());
     return MIN_HEIGHT_PERCENT + (100 - MIN_HEIGHT_PERCENT) * Math.min(1, share);
   }
 
