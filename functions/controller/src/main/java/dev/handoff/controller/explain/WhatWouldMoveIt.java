@@ -89,7 +89,7 @@ final class WhatWouldMoveIt {
               + TimeText.describeExpiry(now, limited.until(), "handoff cleanup " + group.name()));
     }
     lines.addAll(describeConstraintExpiries(now));
-    return lines;
+    return List.copyOf(lines);
   }
 
   /** Returns the other nodes that may run the group. */
