@@ -208,7 +208,8 @@ public record ClusterHealth(Level level, List<Problem> problems) {
   }
 
   private static Optional<Problem> findNodeProblem(NodeView node) {
-    if (node.poweredOff() instanceof ClusterEvent.NodePoweredOff off) {
+    ClusterEvent.NodePoweredOff off = node.poweredOff();
+    if (off != null) {
       String kind = Kebab.of(ProblemKind.NODE_UNREACHABLE);
       return Optional.of(new Problem(Level.DEGRADED, kind, null, node.name(), off.describe()));
     }

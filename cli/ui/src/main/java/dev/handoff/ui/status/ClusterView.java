@@ -9,7 +9,7 @@ import dev.handoff.controller.serving.ServiceStatus;
 import dev.handoff.controller.serving.Serving;
 import dev.handoff.controller.serving.Takeovers;
 import dev.handoff.controller.warning.OpenAlert;
-import dev.handoff.events.ClusterEvent;
+import dev.handoff.events.ClusterEvent.NodePoweredOff;
 import dev.handoff.events.DeletionPolicy;
 import dev.handoff.events.Hold;
 import dev.handoff.events.IncidentSubject;
@@ -147,7 +147,7 @@ public record ClusterView(
       @Nullable Map<String, LinkReport.State> link,
       @Nullable MemberView member,
       @Nullable String oldBeacon,
-      ClusterEvent.@Nullable NodePoweredOff poweredOff) {
+      @Nullable NodePoweredOff poweredOff) {
     public NodeView {
       attributes = SortedCopy.of(attributes);
       follows = SortedCopy.of(follows);

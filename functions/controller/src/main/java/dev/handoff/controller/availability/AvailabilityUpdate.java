@@ -67,8 +67,8 @@ public final class AvailabilityUpdate {
         .alerting()
         .availability()
         .forEach((group, last) -> {
-          if (!current.containsKey(group) && last.toEvent(group, now) instanceof ClusterEvent end) {
-            events.add(end);
+          if (!current.containsKey(group)) {
+            last.toEvent(group, now).ifPresent(events::add);
           }
         });
     ClusterRecord next = record.withAlerting(record.alerting().withAvailability(current));

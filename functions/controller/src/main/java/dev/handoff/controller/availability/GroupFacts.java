@@ -95,14 +95,17 @@ record GroupFacts(
         .or(() ->
             owner()
                 .findStartOfFailedHeartbeats()
-                .filter(since -> onset != null && since.isBefore(onset.since()) && !wasDown())
+                .filter(_ -> !wasDown())
+                .filter(since ->
+                    onset == null
+                        ? owner().wasUnreachableUnnoticed()
+                        : since.isBefore(onset.since()))
                 .map(since -> new Gap(since, Why.NO_HEARTBEATS)));
   }
 
   boolean beginsFailover() {
-    return assignment().phase().handoverUnderWay() instanceof Phase.Handover handover
-        && handover.cause().isFailure()
-        && handover.begun().equals(now);
+    Phase.Handover handover = assignment().phase().handoverUnderWay();
+    return handover != null && handover.cause().isFailure() && handover.begun().equals(now);
   }
 
   OwnerFault.Fate fateOfUnheardOwner() {

@@ -83,9 +83,8 @@ final class GroupPeriods {
     Down open = period.down();
     Down found = onset.down();
     // A requested stop may last for days. Keep it apart from a failure before or after it.
-    boolean isNew =
-        open == null || (open.planned() != found.planned() && (open.stopped() || found.stopped()));
-    if (isNew) {
+    if (open == null
+        || (open.planned() != found.planned() && (open.stopped() || found.stopped()))) {
       Instant since = end(open == null && !wasSuspended() ? onset.since() : now);
       period = period.withOutage(since, found);
       return;
@@ -126,9 +125,8 @@ final class GroupPeriods {
   /** Ends the current period at a time between its start and now, and returns that time. */
   private Instant end(Instant wanted) {
     Instant until = Collections.max(List.of(period.since(), Collections.min(List.of(wanted, now))));
-    if (until.isAfter(period.since())
-        && period.toEvent(facts.group().name(), until) instanceof ClusterEvent event) {
-      ended.add(event);
+    if (until.isAfter(period.since())) {
+      period.toEvent(facts.group().name(), until).ifPresent(ended::add);
     }
     return until;
   }

@@ -10,6 +10,7 @@ import dev.handoff.controller.record.NodeRecord;
 import dev.handoff.events.Beat;
 import dev.handoff.events.Cause;
 import dev.handoff.events.ResourceReport;
+import dev.handoff.events.spec.BeatSpec;
 import dev.handoff.events.spec.GroupSpec;
 import java.time.Instant;
 import java.util.Collections;
@@ -124,6 +125,20 @@ record OwnerFault(
         .filter(beat -> stored.node(beat.node()).isFirstAfterGap(beat))
         .map(beat -> stored.node(beat.node()).lastBeat())
         .map(LastBeat::since);
+  }
+
+  /**
+   * Returns whether the owner's heartbeats have failed for long enough to make it unreachable, and
+   * no peer could report that. On Oracle Cloud, no evaluation runs in such a time.
+   */
+  boolean wasUnreachableUnnoticed() {
+    Beat beat = lastBeat();
+    Long firstFailed = beat == null ? null : beat.beacon().firstFailedBeat();
+    if (beat == null || firstFailed == null || hasWatchingPeer()) {
+      return false;
+    }
+    BeatSpec timing = decided.beatTimingOf(beat.node());
+    return beat.sequence() - firstFailed >= timing.timeout().dividedBy(timing.interval());
   }
 
   Fate fate() {

@@ -54,7 +54,7 @@ public final class PowerOffs {
       PowerOff call = each.getValue();
       if (!call.journaled() && !(call.event().unconfirmed() && isAwaited(each.getKey(), call))) {
         next = next.withEvent(snapshot.now(), call.event());
-        each.setValue(call.withEntry());
+        each.setValue(call.withEntry(record.node(each.getKey())));
       }
     }
     calls.entrySet().removeIf(each -> isOutdated(each.getKey(), each.getValue()));
@@ -63,11 +63,12 @@ public final class PowerOffs {
 
   private void applyResult(String node, Fenced result, Map<String, PowerOff> calls) {
     PowerOff known = calls.get(node);
+    // An evaluation keeps "off" until it ends, so that answer may be older than the node's boot.
     boolean isNewCall =
         known == null
             || (known.journaled()
                 && !known.isAboutLastBootOf(snapshot.record().node(node))
-                && isHolder(snapshot.record(), node));
+                && (result instanceof Fenced.NotYet || isHolder(snapshot.record(), node)));
     Optional<PowerOff> call = isNewCall ? describeCall(node) : Optional.ofNullable(known);
     switch (result) {
       case Fenced.Off _ -> call.ifPresent(it -> calls.put(node, it.withConfirmation()));

@@ -30,7 +30,7 @@ public record Interruption(
   }
 
   /** Returns the interruption of this group that an event records, or empty if there is none. */
-  static Optional<Interruption> of(String group, @Nullable ClusterEvent event) {
+  static Optional<Interruption> of(String group, ClusterEvent event) {
     return switch (event) {
       case ClusterEvent.OutageEnded outage when outage.group().equals(group) ->
           Optional.of(
@@ -46,7 +46,7 @@ public record Interruption(
           Optional.of(
               new Interruption(
                   group, Kind.UNKNOWN, time.since(), time.until(), null, time.why().describe()));
-      case null, default -> Optional.empty();
+      default -> Optional.empty();
     };
   }
 

@@ -40,7 +40,8 @@ public final class Interruptions {
     record.outbox().forEach(entry -> byLink.put(entry.link(), entry));
     List<JournalEntry> newestFirst = new ArrayList<>();
     JournalEntry.Link link = record.alerting().lastInterruption();
-    while (link != null && byLink.remove(link) instanceof JournalEntry entry) {
+    while (link != null && byLink.containsKey(link)) {
+      JournalEntry entry = byLink.remove(link);
       newestFirst.add(entry);
       link = entry.previous();
     }
@@ -84,7 +85,8 @@ public final class Interruptions {
             .map(start -> start.isAfter(current.since()) ? start : current.since())
             .map(start -> current.withUnknownTime(start, Why.NO_EVALUATIONS))
             .orElse(current);
-    Interruption.of(group, open.toEvent(group, now))
+    open.toEvent(group, now)
+        .flatMap(event -> Interruption.of(group, event))
         .map(Interruption::withoutEnd)
         .ifPresent(all::add);
     return List.copyOf(all);

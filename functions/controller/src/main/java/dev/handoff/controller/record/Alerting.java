@@ -2,6 +2,7 @@ package dev.handoff.controller.record;
 
 import dev.handoff.events.Incident;
 import dev.handoff.events.JournalEntry;
+import dev.handoff.events.JournalEntry.Link;
 import dev.handoff.events.spec.SortedCopy;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Instant;
@@ -49,7 +50,7 @@ public record Alerting(
     List<Instant> recentSends,
     @Nullable String journaledUpTo,
     Map<String, Availability> availability,
-    JournalEntry.@Nullable Link lastInterruption,
+    @Nullable Link lastInterruption,
     Map<String, PowerOff> powerOffs,
     Map<String, LastMove> lastMoves)
     implements AlertingBuilder.With {

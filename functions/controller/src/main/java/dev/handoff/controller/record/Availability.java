@@ -6,6 +6,7 @@ import dev.handoff.events.ClusterEvent.UnknownTimeEnded.Why;
 import dev.handoff.events.json.OmittedIfFalse;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Instant;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -86,12 +87,14 @@ public record Availability(
     return new Availability(recordedSince, start, null, null, why);
   }
 
-  /** Returns the event for the end of the current period, or null if the group is served. */
-  public @Nullable ClusterEvent toEvent(String group, Instant until) {
+  /** Returns the event for the end of the current period, or empty if the group is served. */
+  public Optional<ClusterEvent> toEvent(String group, Instant until) {
     if (down != null) {
-      return new ClusterEvent.OutageEnded(
-          group, since, until, down.cause(), down.reason(), down.planned());
+      return Optional.of(
+          new ClusterEvent.OutageEnded(
+              group, since, until, down.cause(), down.reason(), down.planned()));
     }
-    return unknown == null ? null : new ClusterEvent.UnknownTimeEnded(group, since, until, unknown);
+    return Optional.ofNullable(unknown)
+        .map(why -> new ClusterEvent.UnknownTimeEnded(group, since, until, why));
   }
 }

@@ -519,9 +519,9 @@ public record ClusterRecord(
     Map<String, LastMove> moves = new TreeMap<>(alerting.lastMoves());
     moves.keySet().removeIf(group -> spec.group(group).isEmpty());
     if (event instanceof ClusterEvent.OwnerChanged changed
-        && changed.from() instanceof String from
-        && !from.equals(changed.to())) {
-      moves.put(changed.group(), new LastMove(now, from, changed.to(), changed.cause()));
+        && changed.from() != null
+        && !changed.from().equals(changed.to())) {
+      moves.put(changed.group(), new LastMove(now, changed.from(), changed.to(), changed.cause()));
     }
     return moves;
   }

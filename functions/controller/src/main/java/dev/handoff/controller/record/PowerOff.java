@@ -34,7 +34,12 @@ public record PowerOff(
     return new PowerOff(confirmed, at, boot, journaled);
   }
 
-  public PowerOff withEntry() {
-    return new PowerOff(event, at, boot, true);
+  /**
+   * Returns the call as journaled. An unconfirmed call may yet end the boot that the node is in
+   * now, for example if the node was rebooting when it seemed unreachable.
+   */
+  public PowerOff withEntry(NodeRecord node) {
+    LastBeat last = node.lastBeat();
+    return new PowerOff(event, at, event.unconfirmed() && last != null ? last.boot() : boot, true);
   }
 }

@@ -16,10 +16,10 @@ final class PowerOffRecorded implements Invariant {
   /** The nodes with a call that has no entry yet. */
   private final Set<String> unrecorded = new HashSet<>();
 
-  /** For each node, the boot that its latest call was meant to end. */
+  /** For each node, the last boot that had sent a heartbeat at its latest call. */
   private final Map<String, String> bootOfLastCall = new HashMap<>();
 
-  /** For each node, the boot that it was in when its latest entry was committed. */
+  /** For each node, the last boot that had sent a heartbeat at its latest entry. */
   private final Map<String, String> bootOfLastEntry = new HashMap<>();
 
   /** The nodes that have had a call since their latest entry, or since the beginning. */
@@ -34,7 +34,7 @@ final class PowerOffRecorded implements Invariant {
   public void observe(Fact fact, GroundTruth truth, Violations violations) {
     switch (fact) {
       case Fact.PowerOffRequested(_, String node, _) -> {
-        String boot = truth.node(node).currentBoot();
+        String boot = truth.node(node).storedBeatBoot();
         if (!boot.equals(bootOfLastEntry.get(node))) {
           unrecorded.add(node);
           called.add(node);
@@ -62,7 +62,7 @@ final class PowerOffRecorded implements Invariant {
       violations.report("an entry without a call: " + entry.describe());
     }
     unrecorded.remove(node);
-    bootOfLastEntry.put(node, truth.node(node).currentBoot());
+    bootOfLastEntry.put(node, truth.node(node).storedBeatBoot());
   }
 
   /** A record that replaces another knows nothing of the other's calls. */

@@ -132,6 +132,21 @@ class OutageRecordTest {
   }
 
   @Test
+  void aPartitionOfAllNodesBetweenTwoRunsIsUnknownTime() {
+    play(
+        HAPROXY,
+        Provider.OCI,
+        pair -> {
+          pair.inject(FaultKind.NODE_CRASH, "node-b");
+          pair.pass(ofMinutes(1));
+
+          pair.suffer(FaultKind.PARTITION, "node-a", Duration.ofSeconds(40));
+
+          assertEquals(List.of(Kind.UNKNOWN), kinds(pair));
+        });
+  }
+
+  @Test
   void anUnheardOwnerThatHasFencedItselfWasDown() {
     play(
         FENCED,
