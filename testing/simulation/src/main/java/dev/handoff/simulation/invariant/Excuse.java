@@ -64,7 +64,9 @@ public enum Excuse {
   /** A wrong clock dated an outage. */
   MISDATED("outage-recorded"),
   /** The record was restored or deleted before a power-off had its entry. */
-  REPLACED_RECORD("power-off-recorded");
+  REPLACED_RECORD("power-off-recorded"),
+  /** A wrong clock made the controller forget a power-off early, so a retry got a second entry. */
+  FORGOTTEN_EARLY("power-off-recorded");
 
   private final String invariant;
 

@@ -57,7 +57,12 @@ final class PowerOffRecorded implements Invariant {
   private void checkEntry(NodePoweredOff entry, GroundTruth truth, Violations violations) {
     String node = entry.node();
     if (!called.remove(node) && !entry.unconfirmed() && bootOfLastEntry.containsKey(node)) {
-      violations.report("a second entry for one power-off: " + entry.describe());
+      if (truth.wasControllerClockWrongSince(
+          violations.nowNanos() - GroundTruth.MAX_CONTROLLER_LAG.toNanos())) {
+        violations.excuse(Excuse.FORGOTTEN_EARLY);
+      } else {
+        violations.report("a second entry for one power-off: " + entry.describe());
+      }
     } else if (!entry.unconfirmed() && !bootOfLastCall.containsKey(node)) {
       violations.report("an entry without a call: " + entry.describe());
     }
