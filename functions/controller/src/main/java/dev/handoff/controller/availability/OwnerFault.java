@@ -15,7 +15,6 @@ import dev.handoff.events.spec.GroupSpec;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -100,8 +99,7 @@ record OwnerFault(
     return Optional.of(
         hasWatchingPeer() || recorded == null || recorded.boot().equals(beat.boot())
             ? now.minus(beat.uptime())
-            : limitClockError(
-                Objects.requireNonNullElse(recorded.sent(), recorded.since()), recorded));
+            : timeOf(recorded));
   }
 
   /** Returns the time of a silent owner's last heartbeat, if no peer has been watching it. */
@@ -124,7 +122,7 @@ record OwnerFault(
         .filter(beat -> !isSilent() && !hasRebooted(beat))
         .filter(beat -> stored.node(beat.node()).isFirstAfterGap(beat))
         .map(beat -> stored.node(beat.node()).lastBeat())
-        .map(LastBeat::since);
+        .map(OwnerFault::timeOf);
   }
 
   /**
@@ -151,6 +149,14 @@ record OwnerFault(
     return decided.group(group.name()).epoch() == assignment().epoch()
         ? Fate.STILL_UNHEARD
         : Fate.LOST_THE_GROUP;
+  }
+
+  /** Returns when a recorded heartbeat was sent, which can be well before it was first seen. */
+  private static Instant timeOf(LastBeat recorded) {
+    Instant sent = recorded.sent();
+    return sent == null || sent.isAfter(recorded.since())
+        ? recorded.since()
+        : limitClockError(sent, recorded);
   }
 
   /**

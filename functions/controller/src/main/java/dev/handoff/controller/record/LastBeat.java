@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  *     and otherwise null. A malformed heartbeat has the boot id "unknown" and the sequence number
  *     zero
  * @param sent the heartbeat's own timestamp, or null if it is not known. It only dates an outage
- *     whose node has since rebooted, and so has overwritten the heartbeat
+ *     after a later heartbeat has overwritten this one
  */
 public record LastBeat(
     String boot,
