@@ -211,6 +211,7 @@ final class HandoffTest {
     "restart, sudo systemctl restart UNIT",
     "stop, target-role: stopped",
     "start, handoff online NODE",
+    "failover, handoff move GROUP",
     "stauts, Did you mean 'handoff status'?",
     "resync, lists the commands"
   })

@@ -61,7 +61,7 @@ final class ReportCommandTest {
       delimiter = '|',
       textBlock =
           """
-          report --since month                          | a whole number with its unit
+          report --since month                          | neither an age nor a time
           report --since 0s                             | not in the past
           report --since 2999-01-01T00:00:00Z           | not in the past
           report --since 30d --epoch 2                  | give only one of them

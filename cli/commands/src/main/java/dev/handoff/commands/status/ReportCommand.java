@@ -3,6 +3,7 @@ package dev.handoff.commands.status;
 import dev.handoff.commands.connection.TargetOptions;
 import dev.handoff.commands.connection.TargetOptions.NoControllerException;
 import dev.handoff.config.Suggestion;
+import dev.handoff.controller.history.Interruptions;
 import dev.handoff.controller.port.Time;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.events.spec.ClusterSpec;
@@ -16,6 +17,7 @@ import dev.handoff.ui.report.AvailabilityReport;
 import dev.handoff.ui.report.AvailabilityText;
 import dev.handoff.ui.report.HandoverReport;
 import dev.handoff.ui.report.ReportPage;
+import dev.handoff.ui.status.ClusterView.GroupView;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
@@ -129,6 +131,9 @@ public final class ReportCommand extends BaseCommand {
     try (ClusterClient client = connection.open()) {
       ClusterRecord record = client.record();
       String groupName = group == null ? null : resolveGroupName(record.spec(), group);
+      for (GroupView each : client.status().groups()) {
+        record = Interruptions.withUnnoticedSilence(record, each.name(), each.availability());
+      }
       var report =
           AvailabilityReport.of(record, client.readInterruptions(record, start), start, now);
       writeAvailability(

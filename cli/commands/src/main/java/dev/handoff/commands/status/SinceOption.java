@@ -26,8 +26,7 @@ final class SinceOption {
       return time.isAfter(Instant.EPOCH) ? time : Instant.EPOCH;
     } catch (DateTimeParseException e) {
       throw new InvalidInputException(
-          "--since %s: %s; or a UTC timestamp such as 2026-01-31T12:00:00Z"
-              .formatted(text, Durations.ALLOWED));
+          "--since %s: that is neither an age nor a time. %s".formatted(text, SYNTAX));
     }
   }
 }

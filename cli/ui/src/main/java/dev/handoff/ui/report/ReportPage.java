@@ -137,8 +137,7 @@ public final class ReportPage {
   private String describeTiming(Handover.Timing timing) {
     String detected =
         handover.isFailover()
-            ? " It had detected the fault within %s."
-                .formatted(TimeText.formatDuration(timing.detect()))
+            ? " That was %s after the fault.".formatted(TimeText.formatDuration(timing.detect()))
             : "";
     String addresses =
         handover.addresses().isEmpty()

@@ -49,6 +49,7 @@ final class UnknownCommand {
           case "restart", "reload" -> RESTART;
           case "stop", "disable" -> STOP;
           case "start", "enable" -> START;
+          case "failover", "switchover", "migrate" -> "To move a group, run 'handoff move GROUP'.";
           default ->
               Suggestion.findNearest(word, commands)
                   .map(command -> "Did you mean 'handoff " + command + "'?")

@@ -51,7 +51,7 @@ final class ReportPageTest {
     for (String output :
         List.of(
             "web: moved a → b in 940 ms (httpd failed 2 of 2)",
-            "It had detected the fault within 40 ms. The cloud moved 52.198.1.2 there after 600 ms.",
+            "That was 40 ms after the fault. The cloud moved 52.198.1.2 there after 600 ms.",
             "It was served there 940 ms after the fault.",
             "httpd failed on a (exit code 1): failure 2 of 2, so it has to leave",
             "− 2 s",
@@ -85,7 +85,7 @@ final class ReportPageTest {
     String html = ReportPage.renderHtml(report(journal));
 
     assertTrue(html.contains("Switchover report"), html);
-    assertFalse(html.contains("detected the fault"), html);
+    assertFalse(html.contains("That was"), html);
     assertTrue(html.contains("It was served there 940 ms after the request."), html);
   }
 

@@ -99,10 +99,9 @@ final class Runbook {
       2. If the ban is no longer needed, remove it:
           handoff clear GROUP NODE
       # node-powered-off
-      1. If the email says 'until you start it', start the instance of NODE with the command under 'Why', or in the cloud console. The node returns as a backup.
-      2. If the email says 'until you start it', read the log of its last boot on NODE, and fix the cause:
+      1. If the email says 'until you start it', start the instance of NODE with the command under 'Why', or in the cloud console. The node returns as a backup. Then read the log of its last boot, and fix the cause:
           sudo journalctl --boot -1 --pager-end
-      3. Check that the cluster can fail over again:
+      2. Check that the cluster can fail over again:
           handoff status
       # handover-begun
       1. Wait for the next alert, which says that the group has moved, or why it has not.

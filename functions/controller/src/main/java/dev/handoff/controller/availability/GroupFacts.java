@@ -3,6 +3,7 @@ package dev.handoff.controller.availability;
 import dev.handoff.controller.handover.FaultAge;
 import dev.handoff.controller.handover.Sequencing;
 import dev.handoff.controller.liveness.ClusterLiveness;
+import dev.handoff.controller.liveness.LivenessVerdict;
 import dev.handoff.controller.record.ActiveWarning;
 import dev.handoff.controller.record.Assignment;
 import dev.handoff.controller.record.Availability;
@@ -92,15 +93,26 @@ record GroupFacts(
         .map(thisRun -> onset == null ? thisRun : earlier(thisRun, onset.since()))
         .flatMap(until -> EvaluationGap.findStart(stored, until))
         .map(since -> new Gap(since, Why.NO_EVALUATIONS))
-        .or(() ->
-            owner()
-                .findStartOfFailedHeartbeats()
-                .filter(_ -> !wasDown())
-                .filter(since ->
-                    onset == null
-                        ? owner().wasUnreachableUnnoticed()
-                        : since.isBefore(onset.since()))
-                .map(since -> new Gap(since, Why.NO_HEARTBEATS)));
+        .or(() -> findUnheardTime(onset).map(since -> new Gap(since, Why.NO_HEARTBEATS)));
+  }
+
+  private Optional<Instant> findUnheardTime(@Nullable Onset onset) {
+    if (wasDown()) {
+      return Optional.empty();
+    }
+    return onset == null
+        ? owner().findStartOfUnnoticedSilence()
+        : owner().findStartOfFailedHeartbeats().filter(onset.since()::isAfter);
+  }
+
+  /**
+   * Returns whether the old owner is ordered to stop the group, and has not answered yet. Its last
+   * heartbeat may still show the group as served, which ends no outage.
+   */
+  boolean awaitsStop() {
+    return assignment().phase() instanceof Phase.Releasing
+        && assignment().hold() == null
+        && Sequencing.findGroupToStopFirst(decided, group.name()).isEmpty();
   }
 
   boolean beginsFailover() {
@@ -136,7 +148,7 @@ record GroupFacts(
             .phase()
             .handoverUnderWay();
     OwnerFault owner = owner();
-    Cause fault = owner.findCause().orElse(null);
+    Cause fault = owner.findCause().or(this::findLossOfOldOwner).orElse(null);
     boolean isFailover = handover != null && handover.cause().isFailure();
     if (fault == null && !isFailover && !isStuck() && isRequested(handover)) {
       Cause request = handover == null ? null : handover.cause();
@@ -159,6 +171,14 @@ record GroupFacts(
     }
     Instant unheardSince = owner.findUnheardSince().orElse(null);
     return new Onset(since, new Down(cause, reason, false, false, unheardSince), false);
+  }
+
+  /** Returns the loss of a node that has yet to release the group, as during a planned move. */
+  private Optional<Cause> findLossOfOldOwner() {
+    return assignment().otherHolders().stream()
+        .filter(node -> liveness.verdictOf(node) instanceof LivenessVerdict.Unreachable)
+        .findFirst()
+        .map(Cause.NodeUnreachable::new);
   }
 
   /** Returns whether an operator, the spec or the cloud's notice has asked for the interruption. */
@@ -187,6 +207,7 @@ record GroupFacts(
   private boolean isStuck() {
     Assignment assignment = assignment();
     return decided.hold() != null
+        || hasJustPoweredOffAHolder()
         || (assignment.hold() != null && !(assignment.hold() instanceof Hold.MoveLimitReached))
         || (assignment.phase() instanceof Phase.Moving moving && moving.refusal() != null)
         || (assignment.phase().handoverUnderWay() == null && !assignment.isSettled(group));
@@ -206,6 +227,11 @@ record GroupFacts(
     return spansAnEntry && beginsFailover() && !(handover.cause() instanceof Cause.Drift)
         ? now.minus(new FaultAge(decided, group, liveness, now).of(storedOwner(), handover.cause()))
         : start;
+  }
+
+  private boolean hasJustPoweredOffAHolder() {
+    return stored.group(group.name()).otherHolders().stream()
+        .anyMatch(node -> decided.findPowerOff(node).isPresent());
   }
 
   /** Returns when a planned move can first have cost clients a request. */

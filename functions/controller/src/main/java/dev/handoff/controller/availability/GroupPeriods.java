@@ -50,7 +50,9 @@ final class GroupPeriods {
     if (blind != null) {
       beginUnknownTime(now, blind);
     } else if (onset == null) {
-      beginService();
+      if (period.down() == null || !facts.awaitsStop()) {
+        beginService();
+      }
     } else {
       beginOrContinueOutage(onset);
       if (onset.isOver()) {

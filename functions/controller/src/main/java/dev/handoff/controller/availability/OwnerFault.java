@@ -12,10 +12,12 @@ import dev.handoff.events.Cause;
 import dev.handoff.events.ResourceReport;
 import dev.handoff.events.spec.BeatSpec;
 import dev.handoff.events.spec.GroupSpec;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -74,7 +76,7 @@ record OwnerFault(
       boolean hasFailed =
           report.state() == ResourceReport.State.FAILED
               || failCount > stored.node(owner).failures(service).count();
-      if (hasFailed && group.requiresResource(service)) {
+      if (hasFailed && failCount > 0 && group.requiresResource(service)) {
         int threshold = group.options(service).meta().migrationThreshold().value();
         return Optional.of(new Cause.ServiceFailed(service, owner, failCount, threshold));
       }
@@ -117,26 +119,46 @@ record OwnerFault(
    * since. A fault that it reports now may have begun at any time in between.
    */
   Optional<Instant> findStartOfFailedHeartbeats() {
-    return liveness
-        .heartbeatOf(assignment().owner())
-        .filter(beat -> !isSilent() && !hasRebooted(beat))
-        .filter(beat -> stored.node(beat.node()).isFirstAfterGap(beat))
-        .map(beat -> stored.node(beat.node()).lastBeat())
-        .map(OwnerFault::timeOf);
+    return findLastHeardIf((beat, _) -> stored.node(beat.node()).isFirstAfterGap(beat));
   }
 
   /**
-   * Returns whether the owner's heartbeats have failed for long enough to make it unreachable, and
-   * no peer could report that. On Oracle Cloud, no evaluation runs in such a time.
+   * Returns when the controller last heard the owner, if the owner has since been silent for a
+   * whole timeout, and no peer could report that. For example, it was paused between two scheduled
+   * runs while the backup was off.
    */
-  boolean wasUnreachableUnnoticed() {
-    Beat beat = lastBeat();
-    Long firstFailed = beat == null ? null : beat.beacon().firstFailedBeat();
-    if (beat == null || firstFailed == null || hasWatchingPeer()) {
-      return false;
-    }
+  Optional<Instant> findStartOfUnnoticedSilence() {
+    return findLastHeardIf((beat, recorded) -> !hasWatchingPeer() && wasSilent(beat, recorded));
+  }
+
+  private Optional<Instant> findLastHeardIf(BiPredicate<Beat, LastBeat> condition) {
+    Beat beat = liveness.heartbeatOf(assignment().owner()).orElse(null);
+    LastBeat recorded = beat == null ? null : stored.node(beat.node()).lastBeat();
+    return beat == null || recorded == null || isSilent() || hasRebooted(beat)
+        ? Optional.empty()
+        : Optional.of(recorded).filter(last -> condition.test(beat, last)).map(OwnerFault::timeOf);
+  }
+
+  /** Returns whether a timeout's worth of heartbeats has failed, or was never sent. */
+  private boolean wasSilent(Beat beat, LastBeat recorded) {
     BeatSpec timing = decided.beatTimingOf(beat.node());
-    return beat.sequence() - firstFailed >= timing.timeout().dividedBy(timing.interval());
+    Long firstFailed = beat.beacon().firstFailedBeat();
+    if (firstFailed != null && stored.node(beat.node()).isFirstAfterGap(beat)) {
+      return beat.sequence() - firstFailed >= timing.timeout().dividedBy(timing.interval());
+    }
+    // A node sends fewer heartbeats only while the link to all its peers is up.
+    boolean hadPeer =
+        stored.nodes().values().stream()
+                .filter(node -> node.presence() == NodeRecord.Presence.ONLINE)
+                .count()
+            > 1;
+    Duration interval = hadPeer ? timing.interval().plus(timing.quietDelay()) : timing.interval();
+    Instant sent = recorded.sent();
+    return sent != null
+        && recorded.boot().equals(beat.boot())
+        && beat.sequence() > recorded.sequence()
+        && Duration.between(sent, beat.sent()).minus(timing.timeout()).dividedBy(interval)
+            >= beat.sequence() - recorded.sequence();
   }
 
   Fate fate() {

@@ -3,6 +3,7 @@ package dev.handoff.controller.history;
 import dev.handoff.controller.record.Availability;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.controller.record.EvaluationGap;
+import dev.handoff.controller.serving.ServiceStatus;
 import dev.handoff.events.ClusterEvent.UnknownTimeEnded.Why;
 import dev.handoff.events.JournalEntry;
 import java.time.Instant;
@@ -49,6 +50,23 @@ public final class Interruptions {
     this.now = now;
     this.linked = newestFirst.reversed();
     this.missingAt = link == null ? null : link.at();
+  }
+
+  /**
+   * Returns a copy of the record in which a group's time is unknown since its owner fell silent. If
+   * all nodes are silent, the status sees that up to two scheduled runs before the controller does.
+   */
+  public static ClusterRecord withUnnoticedSilence(
+      ClusterRecord record, String group, ServiceStatus status) {
+    Availability current = record.availabilityOf(group).orElse(null);
+    Instant since = status.since();
+    if (current == null || !current.isServed() || !status.probablyDown() || since == null) {
+      return record;
+    }
+    Instant start = since.isAfter(current.since()) ? since : current.since();
+    Map<String, Availability> all = new HashMap<>(record.alerting().availability());
+    all.put(group, current.withUnknownTime(start, Why.NO_HEARTBEATS));
+    return record.withAlerting(record.alerting().withAvailability(all));
   }
 
   /**

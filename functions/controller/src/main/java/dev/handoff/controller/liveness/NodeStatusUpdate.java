@@ -28,6 +28,7 @@ import dev.handoff.events.spec.Meta;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -207,7 +208,7 @@ public final class NodeStatusUpdate {
       }
       case LivenessVerdict.Unreachable unreachable -> {
         if (nodeRecord.presence() != Presence.UNREACHABLE) {
-          events.add(new ClusterEvent.NodeUnreachable(name, unreachable.unreachableFor()));
+          events.add(new ClusterEvent.NodeUnreachable(name, silenceOf(nodeRecord, unreachable)));
         }
         Beat last = unreachable.beat();
         yield last == null
@@ -218,6 +219,17 @@ public final class NodeStatusUpdate {
       }
       case LivenessVerdict.NeverHeard _, LivenessVerdict.Unreadable _ -> nodeRecord;
     };
+  }
+
+  /**
+   * Returns how long a node has been silent. The verdict counts only from the end of a hold, so a
+   * heartbeat from before the hold is dated by its own timestamp.
+   */
+  private Duration silenceOf(NodeRecord nodeRecord, LivenessVerdict.Unreachable verdict) {
+    Beat last = verdict.beat();
+    return last != null && nodeRecord.isInDoubt(last)
+        ? Collections.max(List.of(verdict.unreachableFor(), Duration.between(last.sent(), now)))
+        : verdict.unreachableFor();
   }
 
   private LastBeat lastBeatForMalformedText(NodeRecord nodeRecord, String text) {

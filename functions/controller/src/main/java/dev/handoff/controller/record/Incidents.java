@@ -116,7 +116,11 @@ public final class Incidents {
     int failureCount =
         !countsAsFailure(entry.details()) ? 0 : existing == null ? 1 : existing.times() + 1;
     incidents.remove(existing);
-    Incident opened = new Incident(update.subject(), entry.id(), entry.at(), failureCount, null);
+    Instant since =
+        entry.details() instanceof ClusterEvent.NodeUnreachable lost
+            ? entry.at().minus(lost.unreachableFor())
+            : entry.at();
+    Incident opened = new Incident(update.subject(), entry.id(), since, failureCount, null);
     incidents.add(opened);
     return Optional.of(opened);
   }

@@ -33,6 +33,7 @@ import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Each outage has one entry that runs from its fault, and unknown time is never service. */
@@ -131,16 +132,17 @@ class OutageRecordTest {
         });
   }
 
-  @Test
-  void aPartitionOfAllNodesBetweenTwoRunsIsUnknownTime() {
+  @ParameterizedTest
+  @CsvSource({"AWS, NODE_FREEZE", "OCI, PARTITION"})
+  void aSilenceOfAllNodesBetweenTwoRunsIsUnknownTime(Provider provider, FaultKind fault) {
     play(
         HAPROXY,
-        Provider.OCI,
+        provider,
         pair -> {
           pair.inject(FaultKind.NODE_CRASH, "node-b");
           pair.pass(ofMinutes(1));
 
-          pair.suffer(FaultKind.PARTITION, "node-a", Duration.ofSeconds(40));
+          pair.suffer(fault, "node-a", Duration.ofSeconds(30));
 
           assertEquals(List.of(Kind.UNKNOWN), kinds(pair));
         });
@@ -187,6 +189,62 @@ class OutageRecordTest {
           pair.pass(ofMinutes(3));
 
           assertEquals(List.of(Kind.UNPLANNED), kinds(pair));
+        });
+  }
+
+  @Test
+  void aSwitchoverFromAHungOwnerIsOneUnplannedOutage() {
+    play(
+        FENCED,
+        Provider.AWS,
+        pair -> {
+          pair.inject(FaultKind.NODE_FREEZE, "node-a");
+
+          pair.cluster.operate(OperatorCommand.Move.ordinary(GROUP, "node-b", null));
+          pair.pass(ofMinutes(3));
+
+          assertEquals(List.of(Kind.UNPLANNED), kinds(pair));
+        });
+  }
+
+  @Test
+  void aNodeThatWasLostDuringAHoldIsBackAfterItsWholeAbsence() {
+    play(
+        HAPROXY,
+        Provider.AWS,
+        pair -> {
+          Runnable startBackup = pair.inject(FaultKind.NODE_CRASH, "node-b");
+          pair.suffer(FaultKind.NODE_CRASH, "node-a", ofMinutes(5));
+
+          startBackup.run();
+          pair.pass(ofMinutes(2));
+
+          assertMailed(pair, "node-b is back after 9 min");
+        });
+  }
+
+  @Test
+  void aSilenceThatOnlyTheStatusHasSeenIsUnknownTime() {
+    play(
+        HAPROXY,
+        Provider.OCI,
+        pair -> {
+          pair.inject(FaultKind.NODE_CRASH, "node-b");
+          pair.inject(FaultKind.NODE_CRASH, "node-a");
+          pair.pass(Duration.ofSeconds(30));
+          var cluster = pair.cluster;
+          var serving = new Serving(cluster.record(), cluster.readings(), Map.of(), cluster.now());
+
+          var record =
+              Interruptions.withUnnoticedSilence(
+                  cluster.record(), GROUP, serving.statusOf(cluster.spec().groups().getFirst()));
+
+          assertEquals(List.of(), kinds(pair));
+          assertEquals(
+              Kind.UNKNOWN,
+              new Interruptions(record, pair.journal(), cluster.now()).of(GROUP).getFirst().kind());
+          cluster.machine("node-a").powerOn();
+          pair.pass(ofMinutes(2));
         });
   }
 
