@@ -13,7 +13,7 @@ const RECONNECT_DELAY = 2000;
  * and the reason why the data is stale. The reason is null while the page is live or still loading.
  */
 export function connect(handlers) {
-  // Use the wall clock, because performance.now() may stand still while the computer sleeps.
+  // Use the wall clock, because performance.now() may be paused while the computer sleeps.
   let confirmedAt = Date.now();
   let isConfirmed = false;
   let pollInterval = 1000;

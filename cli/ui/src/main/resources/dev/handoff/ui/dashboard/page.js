@@ -35,7 +35,7 @@ connect({
   health: showConnectionHealth,
 });
 
-/** Returns the time that the page shows as the present. It stands still while the page is not live. */
+/** Returns the time that the page shows as the present. It is paused while the page is not live. */
 const now = () => Math.max(beatTraces.now(), parseTime(state.view.at));
 
 function chooseInitialGroup() {

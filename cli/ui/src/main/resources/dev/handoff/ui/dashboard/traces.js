@@ -40,7 +40,7 @@ export class BeatTraces {
     this.#beat = beat;
   }
 
-  /** Sets whether the data is current. Time stands still at the last poll while it is not. */
+  /** Sets whether the data is current. Time is paused at the last poll while it is not. */
   set live(live) {
     this.#isLive = live;
   }
