@@ -240,8 +240,8 @@ controller/liveness/Liveness:
     becomes: "if (nonNegativeTimeBetween(beat.sent(), now).compareTo(spec.timeout()) >= 0) {\n      return LivenessVerdict.Unreachable.afterBeat(beat, spec.timeout());\n    }\n    if ((reportedSilence.isEmpty() && !stale) || isInGracePeriod(evidence, spec)) {"
 controller/Controller:
   - name: reports nothing in a round that calls the cloud
-    was: "? Warnings.update(snapshot, decision)"
-    becomes: "? (decision.groupsToMove().isEmpty() ? Warnings.update(snapshot, decision) : decision.next())"
+    was: "= Warnings.update(snapshot, decision)"
+    becomes: "= decision.groupsToMove().isEmpty() ? Warnings.update(snapshot, decision) : decision.next()"
   - name: never ends maintenance by its lifetime
     was: "until == null || now.isBefore(until)"
     becomes: "true"

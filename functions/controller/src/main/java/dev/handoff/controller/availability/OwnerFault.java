@@ -10,6 +10,7 @@ import dev.handoff.controller.record.NodeRecord;
 import dev.handoff.events.Beat;
 import dev.handoff.events.Cause;
 import dev.handoff.events.ResourceReport;
+import dev.handoff.events.link.LinkReport;
 import dev.handoff.events.spec.BeatSpec;
 import dev.handoff.events.spec.GroupSpec;
 import java.time.Duration;
@@ -17,6 +18,7 @@ import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BiPredicate;
 import org.jspecify.annotations.Nullable;
 
@@ -33,6 +35,9 @@ record OwnerFault(
     GroupSpec group,
     ClusterLiveness liveness,
     Instant now) {
+
+  private static final Set<LinkReport.State> LOST_LINK =
+      Set.of(LinkReport.State.LOST, LinkReport.State.RELEASED);
 
   /** What became of an owner that no node could hear. */
   enum Fate {
@@ -107,7 +112,10 @@ record OwnerFault(
   /** Returns the time of a silent owner's last heartbeat, if no peer has been watching it. */
   Optional<Instant> findUnheardSince() {
     Beat beat = lastBeat();
-    if (beat == null || !isSilent() || !assignment().phase().ordersStart() || hasWatchingPeer()) {
+    if (beat == null
+        || !isSilent()
+        || !assignment().phase().ordersStart()
+        || (hasWatchingPeer() && isReportedLost(beat.node()))) {
       return Optional.empty();
     }
     LastBeat recorded = stored.node(beat.node()).lastBeat();
@@ -213,6 +221,15 @@ record OwnerFault(
                   && !decided.node(beat.node()).isInDoubt(beat)
                   && !peer.isFirstAfterGap(beat);
             });
+  }
+
+  /** Returns whether a live node reports the owner. In a larger cluster, only some watch it. */
+  private boolean isReportedLost(String owner) {
+    return liveness
+        .heartbeats()
+        .anyMatch(peer ->
+            peer.missed().stream().anyMatch(missed -> missed.node().equals(owner))
+                || (peer.link() != null && LOST_LINK.contains(peer.link().state(owner))));
   }
 
   private boolean hasRebooted(Beat beat) {

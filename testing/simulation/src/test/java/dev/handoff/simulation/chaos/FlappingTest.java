@@ -89,7 +89,7 @@ class FlappingTest extends ScriptedCluster {
 
     pass(Duration.ofMinutes(2));
 
-    assertLastMailSays("alert cleared (no node served it)");
+    assertLastMailSays("alert cleared (down for ");
   }
 
   @Test
@@ -130,7 +130,7 @@ class FlappingTest extends ScriptedCluster {
     repeat(4, "a", FaultKind.DROPS_CLIENTS, 90, 780);
 
     assertEquals(4, pages());
-    assertLastMailSays("alert cleared (no node served it)");
+    assertLastMailSays("alert cleared (down for ");
   }
 
   @Test

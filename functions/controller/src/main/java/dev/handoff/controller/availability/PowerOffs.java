@@ -1,4 +1,4 @@
-package dev.handoff.controller.handover;
+package dev.handoff.controller.availability;
 
 import dev.handoff.controller.decision.Snapshot;
 import dev.handoff.controller.liveness.ClusterLiveness;
