@@ -61,6 +61,8 @@ public enum Excuse {
   OVERTAKEN_BEAT("no-move-without-reason"),
   /** The controller could not see an outage for up to two scheduled runs. */
   SHORT_GAP("outage-recorded"),
+  /** Another move brought a strayed address back before a scheduled run had looked it up. */
+  UNSEEN_DRIFT("outage-recorded"),
   /** A wrong clock dated an outage. */
   MISDATED("outage-recorded"),
   /** The record was restored or deleted before a power-off had its entry. */

@@ -85,6 +85,10 @@ final class OutageRecorded implements Invariant {
     } else if (near.stream().anyMatch(FaultKind::delaysAHandover)
         && excess <= TWO_SCHEDULED_RUNS_NANOS) {
       violations.excuse(Excuse.SHORT_GAP);
+    } else if (near.contains(FaultKind.ADDRESS_STRAYS)
+        && !entries.isEmpty()
+        && excess + tolerance <= TimeLimits.SCHEDULE_INTERVAL.toNanos()) {
+      violations.excuse(Excuse.UNSEEN_DRIFT);
     } else {
       violations.report(describe(outage, "counts as served", entries, near));
     }

@@ -70,11 +70,11 @@ final class PowerOffRecorded implements Invariant {
     bootOfLastEntry.put(node, truth.node(node).storedBeatBoot());
   }
 
-  /** A record that replaces another knows nothing of the other's calls. */
+  /** A record that replaces another knows nothing of its calls, so it may repeat an entry. */
   private void forget(Violations violations) {
     unrecorded.forEach(_ -> violations.excuse(Excuse.REPLACED_RECORD));
     unrecorded.clear();
-    bootOfLastEntry.clear();
+    called.addAll(bootOfLastEntry.keySet());
   }
 
   @Override
