@@ -125,7 +125,7 @@ final class OperateTest {
     assertEquals(ExitCode.BAD_INPUT, terminal.run("history", "--kind", "owner-change"));
     terminal.assertError("did you mean 'owner-changed'?");
     assertEquals(ExitCode.BAD_INPUT, terminal.run("history", "--since", "yesterday"));
-    terminal.assertError("for example 500ms");
+    terminal.assertError("neither an age nor a time");
   }
 
   /** An added service starts once the other node reports that it does not run there. */

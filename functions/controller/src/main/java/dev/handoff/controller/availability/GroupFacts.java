@@ -169,7 +169,9 @@ record GroupFacts(
         cause = handover.cause();
       }
     }
-    Instant unheardSince = owner.findUnheardSince().orElse(null);
+    // Once the group has left its unheard owner, that node's return changes nothing.
+    boolean keepsOwner = assignment().epoch() == stored.group(group.name()).epoch();
+    Instant unheardSince = keepsOwner ? owner.findUnheardSince().orElse(null) : null;
     return new Onset(since, new Down(cause, reason, false, false, unheardSince), false);
   }
 
