@@ -127,7 +127,11 @@ record OwnerFault(
    * since. A fault that it reports now may have begun at any time in between.
    */
   Optional<Instant> findStartOfFailedHeartbeats() {
-    return findLastHeardIf((beat, _) -> stored.node(beat.node()).isFirstAfterGap(beat));
+    return findLastHeardIf((beat, _) -> {
+      NodeRecord node = stored.node(beat.node());
+      // An owner that loses only the store's replies fences itself, and may trigger no evaluation.
+      return node.isFirstAfterGap(beat) || (hasFencedItself(beat) && node.selfFenced() == null);
+    });
   }
 
   /**

@@ -8,6 +8,7 @@ import dev.handoff.events.ClusterEvent.UnknownTimeEnded.Why;
 import dev.handoff.events.JournalEntry;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -96,6 +97,8 @@ public final class Interruptions {
         Interruption.of(group, entry.details()).ifPresent(all::add);
       }
     }
+    // An entry for all groups may precede an earlier period of one group in the same commit.
+    all.sort(Comparator.comparing(Interruption::since));
     // A controller that has stopped running cannot record that itself.
     Availability open =
         EvaluationGap.findStart(record, now)

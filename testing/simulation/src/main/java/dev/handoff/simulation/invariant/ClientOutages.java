@@ -1,5 +1,6 @@
 package dev.handoff.simulation.invariant;
 
+import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.GroupSpec;
 import dev.handoff.events.spec.OutsideCheck;
 import java.util.ArrayList;
@@ -65,6 +66,9 @@ public final class ClientOutages {
    * fails anyway sees nothing.
    */
   private boolean isVisible(Fact.RequestUnanswered request, GroundTruth truth, long nowNanos) {
+    if (hasDroppedAService(request.group(), truth)) {
+      return false;
+    }
     if (request.undetectable() || !request.trafficDropped()) {
       return !request.undetectable();
     }
@@ -74,5 +78,16 @@ public final class ClientOutages {
     return check != null
         && failedNanos != null
         && nowNanos - failedNanos <= check.interval().plus(check.timeout()).toNanos();
+  }
+
+  /** A client still needs a service that the spec has dropped, but nothing checks it any more. */
+  private static boolean hasDroppedAService(String group, GroundTruth truth) {
+    OperatorIntent intent = truth.intent();
+    return intent != null
+        && countServices(intent.spec(), group) < countServices(truth.initialSpec(), group);
+  }
+
+  private static int countServices(ClusterSpec spec, String group) {
+    return spec.group(group).map(it -> it.services().size()).orElse(0);
   }
 }

@@ -66,7 +66,10 @@ final class PowerOffRecorded implements Invariant {
     } else if (!entry.unconfirmed() && !bootOfLastCall.containsKey(node)) {
       violations.report("an entry without a call: " + entry.describe());
     }
-    unrecorded.remove(node);
+    if (!unrecorded.remove(node) && entry.unconfirmed()) {
+      // The cloud has accepted no call yet, so a later one is a power-off of its own.
+      called.add(node);
+    }
     bootOfLastEntry.put(node, truth.node(node).storedBeatBoot());
   }
 
