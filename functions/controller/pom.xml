@@ -76,6 +76,7 @@
                     <include>io.soabase.record-builder:record-builder-core:*:*:provided</include>
                     <include>org.yaml:snakeyaml</include>
                     <include>com.github.seancfoley:ipaddress</include>
+                    <include>commons-io:commons-io</include>
                     <include>dev.handoff:model</include>
                     <include>dev.handoff:config</include>
                     <include>dev.handoff:placement</include>

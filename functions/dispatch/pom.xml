@@ -46,6 +46,7 @@
                     <include>org.jspecify:jspecify</include>
                     <include>org.yaml:snakeyaml</include>
                     <include>com.github.seancfoley:ipaddress</include>
+                    <include>commons-io:commons-io</include>
                     <include>dev.handoff:model</include>
                     <include>dev.handoff:config</include>
                     <include>dev.handoff:placement</include>

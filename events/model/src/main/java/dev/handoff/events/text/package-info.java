@@ -1,4 +1,4 @@
-/** Text formats that all modules share: names, durations, times. */
+/** Text formats that all modules share: names, durations, times and secrets. */
 @NullMarked
 package dev.handoff.events.text;
 
