@@ -1,9 +1,9 @@
 package dev.handoff.controller.change;
 
-import dev.handoff.config.SecretNames;
 import dev.handoff.events.text.Durations;
 import dev.handoff.events.text.Kebab;
 import dev.handoff.events.text.PlainText;
+import dev.handoff.events.text.Secrets;
 import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -19,7 +19,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class Settings {
 
-  private static final String HIDDEN = "(hidden)";
   private static final int MAX_TEXT_LENGTH = 200;
 
   /**
@@ -78,10 +77,8 @@ final class Settings {
   /** Adds a text that is shown only if neither its key nor its form suggests a secret. */
   void addFreeText(String key, String text) {
     boolean isPlain =
-        !SecretNames.looksLikeSecret(key)
-            && PLAIN.matcher(text).matches()
-            && !TOKEN.matcher(text).find();
-    put(key, text, isPlain ? format(text) : HIDDEN);
+        !Secrets.isSecretName(key) && PLAIN.matcher(text).matches() && !TOKEN.matcher(text).find();
+    put(key, text, isPlain ? format(text) : Secrets.MASK);
   }
 
   /** Adds each entry of a mapping as a {@linkplain #addFreeText free text}. */
@@ -91,12 +88,15 @@ final class Settings {
 
   /** Adds a value that is never shown. */
   void addHidden(String key, String text) {
-    put(key, text, HIDDEN);
+    put(key, text, Secrets.MASK);
   }
 
   /** Adds a command. Only its program is shown, because any argument may be a password. */
   void addCommand(String key, List<String> command) {
-    put(key, command, format(command.size() > 1 ? List.of(command.getFirst(), HIDDEN) : command));
+    put(
+        key,
+        command,
+        format(command.size() > 1 ? List.of(command.getFirst(), Secrets.MASK) : command));
   }
 
   private void put(String key, Object content, String text) {
