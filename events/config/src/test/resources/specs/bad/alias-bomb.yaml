@@ -1,4 +1,4 @@
-# expect 1:1: refused: Number of aliases for non-scalar nodes exceeds the specified max=20; at most 20 levels, and 20 aliases of lists or mappings
+# expect 1:1: the aliases expand the file to more than 1 MB; fewer aliases, and none within its own anchor
 cluster: web
 x0: &x0 [lol]
 x1: &x1 [*x0, *x0, *x0, *x0, *x0, *x0, *x0, *x0, *x0]

@@ -1,4 +1,4 @@
-# expect 4:3: unknown key 'a' in node 'a'; allowed: instance, interface, attributes
+# expect 1:1: the aliases expand the file to more than 1 MB; fewer aliases, and none within its own anchor
 cluster: web
 nodes: &n
   a: *n

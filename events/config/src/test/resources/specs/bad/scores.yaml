@@ -4,7 +4,7 @@
 # expect 15:26: 'resource-stickiness' of group 'front' cannot be '1000001'; a whole number from -1000000 to 1000000, INFINITY or -INFINITY
 # expect 16:15: 'priority' of group 'front' cannot be '99999999999999999999'; a whole number from -1000000 to 1000000
 # expect 20:52: 'score' of location cannot be '1.5'; a whole number from -1000000 to 1000000, INFINITY or -INFINITY
-# expect 21:52: 'score' of location cannot be '100'; a whole number from -1000000 to 1000000, INFINITY or -INFINITY
+# expect 21:52: 'score' of location cannot be '100' (the quotes make it text: remove them); a whole number from -1000000 to 1000000, INFINITY or -INFINITY
 # expect 22:5: location has no 'score'; 'score' is required
 cluster: web
 defaults: {resource-stickiness: infinity, migration-threshold: -1}

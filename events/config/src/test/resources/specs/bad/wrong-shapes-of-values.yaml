@@ -1,5 +1,5 @@
 # expect 23:14: 'managed' of group 'front' cannot be 'yes'; true or false
-# expect 24:14: 'overlap' of group 'front' cannot be 'true'; true or false
+# expect 24:14: 'overlap' of group 'front' cannot be 'true' (the quotes make it text: remove them); true or false
 # expect 25:18: 'target-role' of group 'front' cannot be 'Stopped'; did you mean 'stopped'? (allowed: started, stopped)
 # expect 26:26: 'migration-threshold' of group 'front' is a list; a whole number from 0 to 1000000 or INFINITY
 # expect 27:15: 'priority' of group 'front' is not a whole number: '1.5'; a whole number from -1000000 to 1000000

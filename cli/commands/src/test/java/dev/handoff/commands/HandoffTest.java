@@ -52,6 +52,8 @@ final class HandoffTest {
         b: &b [*a, *a, *a, *a, *a, *a, *a, *a, *a]
         c: &c [*b, *b, *b, *b, *b, *b, *b, *b, *b]
         d: &d [*c, *c, *c, *c, *c, *c, *c, *c, *c]
+        e: &e [*d, *d, *d, *d, *d, *d, *d, *d, *d]
+        f: &f [*e, *e, *e, *e, *e, *e, *e, *e, *e]
         """;
     return Stream.of(
         Arguments.of("an unknown key", GOOD.replace("groups:", "gruops:"), "'gruops'"),
@@ -65,9 +67,10 @@ final class HandoffTest {
             "a duration without a unit",
             GOOD + "heartbeat: {interval: 2, timeout: 8s}\n",
             "no unit"),
+        Arguments.of("a password", GOOD.replace("-server]", "-server, --password=x]"), "password"),
         Arguments.of("an alias bomb", bomb, "alias"),
         Arguments.of("5 MB", GOOD + "#".repeat(5 << 20), "larger than"),
-        Arguments.of("a binary file", "\u0000\u0001\u0002ELF", "binary"),
+        Arguments.of("a binary file", "\u0000\u0001\u0002ELF", "is not text"),
         Arguments.of("an empty file", "", "empty"));
   }
 

@@ -53,6 +53,31 @@ final class NoGuessingTest {
     terminal.assertError("web.yaml:4:30: 'httpd' must run on only one node");
   }
 
+  @ParameterizedTest
+  @ValueSource(strings = {"validate", "apply", "apply --dry-run"})
+  void aSpecWithAPasswordIsRefused(String command, @TempDir Path folder) throws IOException {
+    String check = "unit: httpd, backup-check: [/bin/check, --password=x]";
+    Path spec =
+        Files.writeString(folder.resolve("web.yaml"), IMPORTED.replace("unit: httpd", check));
+
+    assertEquals(ExitCode.BAD_INPUT, terminal.run((command + " " + spec).split(" ")));
+    terminal.assertError("web.yaml:5:93: an argument of 'backup-check' holds a password");
+  }
+
+  @Test
+  void aGoTemplateIsNoVariable(@TempDir Path folder) throws IOException {
+    String check =
+        "unit: httpd, backup-check: [docker, '{{.Id}} {{range .Args}}{{.}}{{end}}', '{{id}}']";
+    Path spec =
+        Files.writeString(
+            folder.resolve("web.yaml"),
+            IMPORTED.replace("unit: httpd", check).replace("FILL-IN-", ""));
+
+    assertEquals(ExitCode.DONE, terminal.run("validate", "--set", "id=web", spec.toString()));
+    assertEquals(ExitCode.BAD_INPUT, terminal.run("validate", spec.toString()));
+    terminal.assertError("variable 'id' is not set");
+  }
+
   @Test
   void anUnknownCommandWithHelpIsAnError() {
     assertEquals(ExitCode.BAD_INPUT, terminal.run("stauts", "--help"));

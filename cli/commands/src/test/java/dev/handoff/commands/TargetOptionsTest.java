@@ -77,7 +77,7 @@ final class TargetOptionsTest {
     world.environment.put("HANDOFF_DEPLOYMENT", home.resolve("oracle.json").toString());
 
     assertEquals(ExitCode.BAD_INPUT, world.run("status", "--cloud", "oci"));
-    assertTrue(world.err().contains("oracle.json: it cannot be read"), world.err());
+    assertTrue(world.err().contains("oracle.json: there is no such file"), world.err());
     world.environment.remove("AWS_REGION");
     world.set("aws.configFile", home.resolve("none").toString());
     assertEquals(ExitCode.BAD_INPUT, world.run("status", "--cloud", "aws"));
@@ -171,6 +171,6 @@ final class TargetOptionsTest {
 
     Files.delete(world.file);
     assertEquals(ExitCode.BAD_INPUT, world.handoff("status"));
-    assertTrue(world.err().contains("cannot be read"), world.err());
+    assertTrue(world.err().contains("there is no such file"), world.err());
   }
 }

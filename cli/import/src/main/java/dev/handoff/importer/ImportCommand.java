@@ -81,6 +81,7 @@ public final class ImportCommand implements Callable<Integer> {
           yield ExitCode.BAD_INPUT;
         }
         imported.remarks().forEach(err::println);
+        imported.warnings().forEach(err::println);
         imported.problems().forEach(err::println);
         yield imported.problems().isEmpty() && imported.complete()
             ? ExitCode.DONE

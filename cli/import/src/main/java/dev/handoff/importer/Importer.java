@@ -1,9 +1,11 @@
 package dev.handoff.importer;
 
+import dev.handoff.config.TextFiles;
 import dev.handoff.importer.cib.ConfigurationReader;
 import dev.handoff.importer.cib.XmlTree;
 import dev.handoff.importer.crm.CrmReader;
 import dev.handoff.importer.draft.ImportResult;
+import dev.handoff.importer.draft.PastedText;
 import dev.handoff.importer.draft.Remarks;
 import dev.handoff.importer.draft.TargetCloud;
 import dev.handoff.importer.keepalived.ConfReader;
@@ -14,12 +16,6 @@ import dev.handoff.importer.model.Configuration;
 import dev.handoff.importer.model.MalformedConfigurationException;
 import dev.handoff.importer.pacemaker.PacemakerImport;
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -34,12 +30,6 @@ import org.jspecify.annotations.Nullable;
  * {@code # fill in: …}.
  */
 public final class Importer {
-
-  /**
-   * The maximum size of an input file, chosen to exceed any real configuration. {@link XmlTree} has
-   * the same limit.
-   */
-  private static final int MAX_BYTES = 8 << 20;
 
   /**
    * Matches a line of a terminal transcript that starts with a prompt. Group 1 captures a statement
@@ -97,10 +87,9 @@ public final class Importer {
    */
   public ImportResult read(Path path, Path... additionalFiles) {
     try {
-      List<Source> sources =
-          new ArrayList<>(List.of(loadSource(file, path, additionalFiles.length > 0)));
+      List<Source> sources = new ArrayList<>(List.of(loadSource(file, path)));
       for (Path other : additionalFiles) {
-        sources.add(loadSource(other.toString(), other, true));
+        sources.add(loadSource(other.toString(), other));
       }
       return convertSources(sources, new NearbyFiles(sources));
     } catch (MalformedConfigurationException e) {
@@ -108,14 +97,15 @@ public final class Importer {
     }
   }
 
-  private static Source loadSource(String name, Path path, boolean assumeKeepalived)
-      throws MalformedConfigurationException {
-    try (InputStream in = path.toString().equals("-") ? System.in : Files.newInputStream(path)) {
-      return decodeSource(name, in.readNBytes(MAX_BYTES + 1), assumeKeepalived);
-    } catch (NoSuchFileException e) {
-      throw new MalformedConfigurationException(name, 0, 0, "there is no such file");
+  private static Source loadSource(String name, Path path) throws MalformedConfigurationException {
+    try {
+      return new Source(
+          name,
+          path.toString().equals("-")
+              ? TextFiles.read(System.in, TextFiles.MAX_BYTES)
+              : TextFiles.read(path));
     } catch (IOException e) {
-      throw new MalformedConfigurationException(name, 0, 0, "cannot be read: " + e.getMessage());
+      throw new MalformedConfigurationException(name, 0, 0, TextFiles.describeFailure(e));
     }
   }
 
@@ -133,11 +123,12 @@ public final class Importer {
       throw new MalformedConfigurationException(
           0, 0, "only keepalived has several files: give one Pacemaker configuration");
     }
+    Remarks remarks = new Remarks(file);
     return PacemakerImport.convert(
-        parsePacemakerConfiguration(sources.getFirst().text()), cloud, new Remarks(file), specName);
+        parsePacemakerConfiguration(sources.getFirst().text(), remarks), cloud, remarks, specName);
   }
 
-  private static Configuration parsePacemakerConfiguration(String toolOutput)
+  private Configuration parsePacemakerConfiguration(String toolOutput, Remarks remarks)
       throws MalformedConfigurationException {
     String text = stripPromptsAndMessages(toolOutput);
     List<String> lines = text.lines().map(String::strip).filter(l -> !l.isEmpty()).toList();
@@ -145,7 +136,8 @@ public final class Importer {
       throw new MalformedConfigurationException(0, 0, "empty");
     }
     if (lines.getFirst().startsWith("<")) {
-      return ConfigurationReader.read(XmlTree.read(text.getBytes(StandardCharsets.UTF_8)), null);
+      PastedText.CIB.check(file, text, remarks);
+      return ConfigurationReader.read(XmlTree.read(text), null);
     }
     for (String line : lines) {
       if (PCS_TEXT.matcher(line).lookingAt()) {
@@ -154,12 +146,15 @@ public final class Importer {
             line,
             "the commands and the text output of pcs omit settings that decide the placement");
       } else if (CrmReader.isStatementKeyword(line.split("\\s", 2)[0])) {
+        PastedText.CRM.check(file, text, remarks);
         return CrmReader.read(text, ConfigurationReader::readElement);
       } else if (RESOURCE_STATUS.matcher(line).lookingAt()) {
         throw cibNeededError(
             text, line, "this is the status of the resources, which lacks their settings");
       }
     }
+    // A pasted character may be what hides the format.
+    PastedText.CRM.check(file, text, remarks);
     throw new MalformedConfigurationException(
         1, 1, "neither a CIB in XML, nor a keepalived.conf, nor what 'crm configure show' prints");
   }
@@ -173,26 +168,6 @@ public final class Importer {
         index + 1,
         lines.get(index).indexOf(strippedLine) + 1,
         reason + ": run 'sudo pcs cluster cib > cib.xml' on a node, and import that file");
-  }
-
-  private static Source decodeSource(String name, byte[] bytes, boolean assumeKeepalived)
-      throws MalformedConfigurationException {
-    if (bytes.length > MAX_BYTES) {
-      throw new MalformedConfigurationException(
-          name, 0, 0, "larger than " + (MAX_BYTES >> 20) + " MB: too large for a configuration");
-    }
-    try {
-      String text = StandardCharsets.UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
-      return new Source(name, text.startsWith("\uFEFF") ? text.substring(1) : text);
-    } catch (CharacterCodingException e) {
-      // Tolerate invalid UTF-8 in a keepalived.conf or a script, unless the file is binary.
-      // keepalived and the shell read raw bytes, so their comments may be in any encoding.
-      String text = new String(bytes, StandardCharsets.UTF_8);
-      if ((assumeKeepalived || ConfReader.looksLikeKeepalivedConf(text)) && text.indexOf(0) < 0) {
-        return new Source(name, text);
-      }
-      throw new MalformedConfigurationException(name, 0, 0, "not UTF-8 text");
-    }
   }
 
   /**

@@ -17,7 +17,7 @@ final class AllowEntriesTest {
           """
           lsb:app op monitor interval=5s | {commands: [["/etc/init.d/app", "start"], ["/etc/init.d/app", "stop"], ["/etc/init.d/app", "status"]]}
           ocf:heartbeat:apache params port=81 | {agents: ["heartbeat:apache"], parameters: ["port=81"]}
-          ocf:heartbeat:mysql params test_passwd=hunter22 | {agents: ["heartbeat:mysql"], parameters: ["test_passwd=FILL-IN"]}
+          ocf:heartbeat:mysql params test_passwd=hunter22 | {agents: ["heartbeat:mysql"], parameters: ["test_passwd=/etc/handoff/secrets/app-test_passwd"]}
           """)
   void namesTheEntriesOfAResource(String resource, String allow) {
     assertEquals(List.of(allow), printedEntries("primitive app " + resource));

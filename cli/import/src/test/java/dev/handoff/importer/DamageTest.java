@@ -135,7 +135,7 @@ final class DamageTest {
   void refusesAFileThatIsLargerThanAnyConfiguration() {
     String large = "# " + "x".repeat(10 << 20);
 
-    assertEquals("in: larger than 8 MB: too large for a configuration", Samples.refusal(large));
+    assertEquals("in: the file is larger than 8 MB", Samples.refusal(large));
   }
 
   @Test

@@ -90,7 +90,7 @@ final class ImporterTest {
 
     assertFalse(String.join("\n", imported.remarks()).contains("s3"));
     assertRemarked(
-        imported, "in:4: not carried over: e: token=(not shown): an address has no such setting");
+        imported, "in:4: not carried over: e: token=(hidden): an address has no such setting");
   }
 
   @Test

@@ -291,7 +291,9 @@ final class MeaningTest {
     Path script = write("bin/up.sh", "# Gerät\n" + ROUTE + "--instance-id $ME");
 
     assertCarried(read("# Gerät", "notify_master /opt/up.sh", "", script), "rtb-1");
-    assertEquals("in:1:15: not UTF-8 text", Samples.refusal("vrrp_instance Ger\uFFFDt {\n}"));
+    assertEquals(
+        "in:1:18: this is not UTF-8 text; save the file as text in UTF-8",
+        Samples.refusal("vrrp_instance Ger\uFFFDt {\n}"));
   }
 
   @Test

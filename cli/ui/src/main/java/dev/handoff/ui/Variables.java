@@ -13,8 +13,10 @@ import java.util.regex.Pattern;
  */
 public record Variables(Map<String, String> values) {
 
-  private static final String BYTE_ORDER_MARK = "\uFEFF";
   private static final Pattern REFERENCE = Pattern.compile("\\{\\{\\s*([A-Za-z0-9_.-]+)\\s*}}");
+
+  /** Matches what a Go template, as Docker takes it, has in the place of a variable's name. */
+  private static final Pattern TEMPLATE_WORD = Pattern.compile("[.-].*|end|else|break|continue");
 
   public Variables {
     values = Map.copyOf(values);
@@ -22,8 +24,7 @@ public record Variables(Map<String, String> values) {
 
   /** Replaces all variables. An unset variable is reported and left unchanged. */
   public String substitute(String text, Problems problems) {
-    String plain = text.startsWith(BYTE_ORDER_MARK) ? text.substring(1) : text;
-    String[] lines = plain.split("\n", -1);
+    String[] lines = text.split("\n", -1);
     for (int i = 0; i < lines.length; i++) {
       if (!lines[i].stripLeading().startsWith("#")) {
         lines[i] = substituteLine(lines[i], i + 1, problems);
@@ -38,7 +39,7 @@ public record Variables(Map<String, String> values) {
     while (matcher.find()) {
       String name = String.valueOf(matcher.group(1));
       String value = values.get(name);
-      if (value == null) {
+      if (value == null && !TEMPLATE_WORD.matcher(name).matches()) {
         problems.add(
             new Place(lineNumber, matcher.start() + 1),
             "variable '" + name + "' is not set",

@@ -70,6 +70,13 @@ final class ClusterReader {
             pools);
     Origin origin = Origin.of(root, "the spec");
     new SpecChecks(problems, names, origin).check(spec, defaults.meta(), constraints);
+    new SecretChecks(problems).check(root);
+    for (Placed<Constraint> constraint : constraints) {
+      if (constraint.value() instanceof Constraint.ByRule location) {
+        new RuleChecks(spec, problems)
+            .check(location.rule(), constraint.origin().child("rule").place());
+      }
+    }
     if (problems.hasNoErrors()) {
       spec.groups()
           .forEach(each -> problems.locateGroup(each.name(), names.placeOfGroup(each.name())));

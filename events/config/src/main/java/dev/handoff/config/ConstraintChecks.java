@@ -121,14 +121,14 @@ final class ConstraintChecks {
   }
 
   static Stream<String> attributesTestedBy(Rule rule) {
-    return switch (rule) {
-      case Rule.All all -> all.rules().stream().flatMap(ConstraintChecks::attributesTestedBy);
-      case Rule.Any any -> any.rules().stream().flatMap(ConstraintChecks::attributesTestedBy);
-      case Rule.Defined test -> Stream.of(test.attribute());
-      case Rule.NotDefined test -> Stream.of(test.attribute());
-      case Rule.Compare test -> Stream.of(test.attribute());
-      case Rule.Between _ -> Stream.empty();
-    };
+    return RuleChecks.conditionsOf(rule)
+        .flatMap(condition ->
+            switch (condition) {
+              case Rule.Defined test -> Stream.of(test.attribute());
+              case Rule.NotDefined test -> Stream.of(test.attribute());
+              case Rule.Compare test -> Stream.of(test.attribute());
+              case Rule.Between _, Rule.All _, Rule.Any _ -> Stream.empty();
+            });
   }
 
   /**

@@ -52,6 +52,14 @@ public enum Formats {
     return pattern.matcher(text).matches();
   }
 
+  /** Returns whether this is the format of a cloud's id, which is copied from elsewhere. */
+  boolean isCloudId() {
+    return switch (this) {
+      case INSTANCE, INTERFACE, ALLOCATION, ROUTE_TABLE, NAT_GATEWAY, PUBLIC_IP, TOPIC -> true;
+      default -> false;
+    };
+  }
+
   /** Describes the allowed values, for error messages. */
   public String describeAllowedValues() {
     return allowed;

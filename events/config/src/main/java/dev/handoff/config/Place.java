@@ -18,6 +18,14 @@ public record Place(int line, int column) {
     return new Place(mark.getLine() + 1, mark.getColumn() + 1);
   }
 
+  /** Returns the position that follows a text which starts at this position. */
+  public Place after(String text) {
+    String lastLine = text.substring(text.lastIndexOf('\n') + 1);
+    int lineBreaks = (int) text.chars().filter(c -> c == '\n').count();
+    int length = lastLine.codePointCount(0, lastLine.length());
+    return new Place(line + lineBreaks, (lineBreaks == 0 ? column : 1) + length);
+  }
+
   @Override
   public String toString() {
     return line + ":" + column;

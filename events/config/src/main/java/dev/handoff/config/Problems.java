@@ -1,6 +1,7 @@
 package dev.handoff.config;
 
 import dev.handoff.events.text.PlainText;
+import dev.handoff.events.text.Secrets;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -21,6 +22,9 @@ public final class Problems {
   private final String file;
   private String source = "";
   private final List<SpecProblem> problems = new ArrayList<>();
+  private final List<SpecProblem> refusals = new ArrayList<>();
+  private final List<SpecProblem> pasted = new ArrayList<>();
+  private final List<SpecProblem> pastedWarnings = new ArrayList<>();
   private final List<SpecProblem> warnings = new ArrayList<>();
   private final List<OpenChoice> openChoices = new ArrayList<>();
   private final Map<String, Place> placesOfGroups = new HashMap<>();
@@ -96,6 +100,38 @@ public final class Problems {
     return value;
   }
 
+  /**
+   * Records a mistake that leaves the file readable, but for which it must not be applied. Unlike
+   * an error, it does not stop the commands that only look something up in the file, or a beacon.
+   */
+  void refuse(Place place, String message, String hint) {
+    if (refusals.size() < MAX_PROBLEMS) {
+      refusals.add(new SpecProblem(file, place.line(), place.column(), message, hint));
+    }
+  }
+
+  /** Records a pasted character as a {@linkplain #refuse refusal}. */
+  void refusePasted(Place place, PastedCharacter character) {
+    if (pasted.size() < MAX_PROBLEMS) {
+      pasted.add(
+          new SpecProblem(
+              file, place.line(), place.column(), character.describe(), character.advise()));
+    }
+  }
+
+  /** Warns of a pasted character that may be meant. */
+  void warnPasted(Place place, PastedCharacter character) {
+    if (warnings.size() < MAX_PROBLEMS) {
+      warn(place, character.describe() + "; unless you mean it, " + character.advise());
+      pastedWarnings.add(warnings.getLast());
+    }
+  }
+
+  /** Returns the {@linkplain #refuse refusals}, sorted by their position in the file. */
+  public List<SpecProblem> sortedRefusals() {
+    return pasted.isEmpty() ? sort(refusals) : sort(pasted);
+  }
+
   void warn(Place place, String message) {
     if (warnings.size() < MAX_PROBLEMS) {
       warnings.add(new SpecProblem(file, place.line(), place.column(), "warning: " + message, ""));
@@ -133,21 +169,36 @@ public final class Problems {
     return problems.size() >= MAX_PROBLEMS;
   }
 
-  /** Returns all distinct errors, sorted by their position in the file. */
+  /**
+   * Returns all distinct errors, sorted by their position in the file. Pasted characters take their
+   * place, because one such character causes errors that do not show it. One that may be meant is
+   * added to the errors of its line.
+   */
   public List<SpecProblem> sortedErrors() {
-    return problems.stream().sorted().distinct().toList();
+    if (!problems.isEmpty() && !pasted.isEmpty()) {
+      return sort(pasted);
+    }
+    List<SpecProblem> errors = new ArrayList<>(problems);
+    pastedWarnings.stream()
+        .filter(warning -> problems.stream().anyMatch(error -> error.line() == warning.line()))
+        .forEach(errors::add);
+    return sort(errors);
+  }
+
+  private static List<SpecProblem> sort(List<SpecProblem> found) {
+    return found.stream().sorted().distinct().toList();
   }
 
   /** Returns a one-line message for each warning, sorted by position in the file. */
   public List<String> warnings() {
-    return warnings.stream().sorted().distinct().map(SpecProblem::toString).toList();
+    return sort(warnings).stream().map(SpecProblem::toString).toList();
   }
 
   /**
    * Quotes text from the file for a message: in single quotes, on one line, shortened, and without
-   * terminal control characters.
+   * secrets or terminal control characters.
    */
   public static String quote(String text) {
-    return "'" + PlainText.line(text, MAX_QUOTE_LENGTH + 1) + "'";
+    return "'" + PlainText.line(Secrets.mask(text), MAX_QUOTE_LENGTH + 1) + "'";
   }
 }

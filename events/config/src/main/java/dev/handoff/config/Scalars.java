@@ -102,7 +102,8 @@ final class Scalars {
       return min;
     }
     if (!isUnquotedAndMatches(node, INTEGER)) {
-      problems.add(Place.of(node), label + describeTypeMismatch("whole number", value), range);
+      String message = label + describeTypeMismatch("whole number", value);
+      problems.add(Place.of(node), message + blameQuotes(node, INTEGER), range);
       return min;
     }
     Long number = parseLongOrNull(value);
@@ -126,7 +127,8 @@ final class Scalars {
           default -> isUnquotedAndMatches(node, INTEGER) ? parseNumericScore(value) : null;
         };
     if (score == null) {
-      problems.add(Place.of(node), label + " cannot be " + Problems.quote(value), range);
+      String message = label + " cannot be " + Problems.quote(value);
+      problems.add(Place.of(node), message + blameQuotes(node, INTEGER), range);
       return Score.ZERO;
     }
     return score;
@@ -149,7 +151,8 @@ final class Scalars {
   boolean readBoolean(Node node, String label) {
     String value = readScalarValue(node, label, "true or false");
     if (value != null && !isUnquotedAndMatches(node, BOOLEAN)) {
-      problems.add(Place.of(node), label + " cannot be " + Problems.quote(value), "true or false");
+      String message = label + " cannot be " + Problems.quote(value);
+      problems.add(Place.of(node), message + blameQuotes(node, BOOLEAN), "true or false");
     }
     return value != null && value.equalsIgnoreCase("true");
   }
@@ -209,6 +212,15 @@ final class Scalars {
 
   private static String describeTypeMismatch(String expectedType, String value) {
     return " is not a " + expectedType + ": " + Problems.quote(value);
+  }
+
+  /** Returns an addition to a message if the value would have its type without its quotes. */
+  private static String blameQuotes(Node node, Pattern type) {
+    return node instanceof ScalarNode scalar
+            && !scalar.isPlain()
+            && type.matcher(scalar.getValue()).matches()
+        ? " (the quotes make it text: remove them)"
+        : "";
   }
 
   private static boolean isUnquotedAndMatches(Node node, Pattern pattern) {

@@ -36,12 +36,10 @@ final class ServiceReader {
 
   private final Problems problems;
   private final MonitorReader monitorReader;
-  private final SecretNames secrets;
 
   ServiceReader(Problems problems) {
     this.problems = problems;
     this.monitorReader = new MonitorReader(problems);
-    this.secrets = new SecretNames(problems);
   }
 
   Service read(String name, String type, Fields fields) {
@@ -70,10 +68,8 @@ final class ServiceReader {
               readEnvironment(fields),
               fields.readOptionalText("directory"));
       case "systemd" -> new ServiceType.Systemd(fields.readText("unit"));
-      case "ocf" -> {
-        secrets.warnAboutSecrets(fields, "parameters");
-        yield new ServiceType.Ocf(fields.readText("agent"), fields.readStringMap("parameters"));
-      }
+      case "ocf" ->
+          new ServiceType.Ocf(fields.readText("agent"), fields.readStringMap("parameters"));
       case "command" ->
           new ServiceType.Command(
               fields.readCommand("start"),
@@ -90,7 +86,6 @@ final class ServiceReader {
    * of the risk before a failover.
    */
   private Map<String, String> readEnvironment(Fields fields) {
-    secrets.warnAboutSecrets(fields, "environment");
     Map<String, String> environment = fields.readStringMap("environment");
     for (String name : environment.keySet()) {
       if (CODE_LOADING_VARIABLES.matcher(name).matches()) {

@@ -55,7 +55,12 @@ public final class SpecReader {
           problems.readWithoutCascadingErrors(collector -> new ClusterReader(collector).read(root));
       if (problems.hasNoErrors()) {
         return new SpecResult.Valid(
-            spec, text, problems.warnings(), problems.openChoices(), problems.groupPlaces());
+            spec,
+            text,
+            problems.sortedRefusals(),
+            problems.warnings(),
+            problems.openChoices(),
+            problems.groupPlaces());
       }
     }
     return new SpecResult.Invalid(problems.sortedErrors());

@@ -11,24 +11,27 @@ public sealed interface SpecResult {
    * The result for a valid spec.
    *
    * @param text the YAML as it was read, or null if the spec is embedded in another document
+   * @param refusals the mistakes for which the file must not be applied, although it is readable
    * @param warnings one line for each setting that is valid but probably unintended
    * @param openChoices the choices that the file must make before it is applied
    */
   record Valid(
       ClusterSpec spec,
       @Nullable String text,
+      List<SpecProblem> refusals,
       List<String> warnings,
       List<OpenChoice> openChoices,
       GroupPlaces groupPlaces)
       implements SpecResult {
     public Valid {
+      refusals = List.copyOf(refusals);
       warnings = List.copyOf(warnings);
       openChoices = List.copyOf(openChoices);
     }
 
     /** Returns a copy with other warnings. */
     public Valid withWarnings(List<String> newWarnings) {
-      return new Valid(spec, text, newWarnings, openChoices, groupPlaces);
+      return new Valid(spec, text, refusals, newWarnings, openChoices, groupPlaces);
     }
 
     /** Returns the message with which a command refuses the file for its open choices. */

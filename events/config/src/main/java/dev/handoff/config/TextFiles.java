@@ -22,6 +22,15 @@ public final class TextFiles {
   /** The size limit of a file whose format has no lower one. */
   public static final int MAX_BYTES = 8 << 20;
 
+  /** A file exceeds the limit of its format. */
+  static final class TooLargeException extends IOException {
+    private static final long serialVersionUID = 1;
+
+    TooLargeException(int maxBytes) {
+      super("the file is larger than " + formatSize(maxBytes));
+    }
+  }
+
   private TextFiles() {}
 
   /**
@@ -52,7 +61,7 @@ public final class TextFiles {
   public static String read(InputStream in, int maxBytes) throws IOException {
     byte[] bytes = in.readNBytes(maxBytes + 1);
     if (bytes.length > maxBytes) {
-      throw new IOException("it is larger than the limit of " + formatSize(maxBytes));
+      throw new TooLargeException(maxBytes);
     }
     try (Reader text =
         XmlStreamReader.builder()
@@ -74,6 +83,7 @@ public final class TextFiles {
               .formatted(e.getXmlEncoding());
       case UnsupportedEncodingException _ ->
           "its XML declaration names the unknown encoding " + failure.getMessage();
+      case TooLargeException _ -> String.valueOf(failure.getMessage());
       default -> "cannot be read: " + failure.getMessage();
     };
   }

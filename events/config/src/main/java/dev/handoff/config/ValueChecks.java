@@ -6,6 +6,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -15,6 +17,9 @@ import org.jspecify.annotations.Nullable;
 final class ValueChecks {
   static final Duration MIN_DURATION = Duration.ofMillis(100);
   static final Duration HOUR = Duration.ofHours(1);
+
+  /** Matches a character that no id has, or a full stop at the end of one. */
+  private static final Pattern STRAY_CHARACTER = Pattern.compile("[^\\w.:-]|[.:]$");
 
   private final Problems problems;
   private final boolean fromFile;
@@ -65,6 +70,9 @@ final class ValueChecks {
    */
   boolean checkText(Origin origin, @Nullable String text, Formats format) {
     if (text == null || format.matches(text)) {
+      if (format.isCloudId()) {
+        refuseStrayCharacter(origin);
+      }
       return true;
     }
     markInvalid(text);
@@ -75,6 +83,18 @@ final class ValueChecks {
         origin.label() + " cannot be " + Problems.quote(text),
         format.describeAllowedValues());
     return false;
+  }
+
+  /** Refuses an id in a file that was copied together with a comma, a quote or the like. */
+  private void refuseStrayCharacter(Origin origin) {
+    Matcher stray = STRAY_CHARACTER.matcher(origin.scalarText());
+    if (stray.find()) {
+      problems.refuse(
+          origin.place(),
+          "%s contains %s, which no id has"
+              .formatted(origin.label(), Problems.quote(stray.group())),
+          "delete it");
+    }
   }
 
   void checkTextList(Origin origin, List<String> texts, Formats format) {

@@ -2,23 +2,19 @@ package dev.handoff.config;
 
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.ByteBuffer;
-import java.nio.CharBuffer;
-import java.nio.charset.CharsetDecoder;
-import java.nio.charset.CoderResult;
-import java.nio.charset.CodingErrorAction;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.AccessDeniedException;
-import java.nio.file.Files;
-import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.util.OptionalInt;
+import java.util.Iterator;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.yaml.snakeyaml.LoaderOptions;
 import org.yaml.snakeyaml.composer.Composer;
 import org.yaml.snakeyaml.error.MarkedYAMLException;
 import org.yaml.snakeyaml.error.YAMLException;
+import org.yaml.snakeyaml.nodes.MappingNode;
 import org.yaml.snakeyaml.nodes.Node;
+import org.yaml.snakeyaml.nodes.NodeTuple;
+import org.yaml.snakeyaml.nodes.ScalarNode;
+import org.yaml.snakeyaml.nodes.SequenceNode;
 import org.yaml.snakeyaml.parser.Parser;
 import org.yaml.snakeyaml.parser.ParserImpl;
 import org.yaml.snakeyaml.reader.StreamReader;
@@ -34,10 +30,13 @@ public final class YamlText {
   public static final int MAX_BYTES = 256 * 1024;
 
   private static final int MAX_DEPTH = 20;
-  private static final int MAX_ALIASES = 20;
-  private static final String LIMITS_HINT =
-      "at most " + MAX_DEPTH + " levels, and " + MAX_ALIASES + " aliases of lists or mappings";
-  private static final String BYTE_ORDER_MARK = "\uFEFF";
+
+  /** The size limit of a document in which each alias is replaced by the value of its anchor. */
+  private static final int MAX_EXPANDED_SIZE = 1 << 20;
+
+  /** Matches what the parser would reject even in a comment, or take for the end of one. */
+  private static final Pattern UNPARSABLE =
+      Pattern.compile("[\\u0085\\u2028\\u2029" + PastedCharacter.UNREADABLE + "]");
 
   private final String documentKind;
   private final Problems problems;
@@ -54,68 +53,49 @@ public final class YamlText {
   }
 
   /**
-   * Returns the text of a file. Reports a problem and returns null if the file is unreadable, is
-   * not UTF-8, or exceeds {@link #MAX_BYTES}. An oversized file is not read to its end.
+   * Returns the text of a file. Reports a problem and returns null if the file is unreadable, or
+   * exceeds {@link #MAX_BYTES}.
    */
   public @Nullable String readFile(Path path) {
-    byte[] bytes;
-    try (InputStream in = Files.newInputStream(path)) {
-      bytes = in.readNBytes(MAX_BYTES + 1);
-    } catch (NoSuchFileException e) {
-      problems.add(Place.START, "there is no such file", "the path of a YAML file");
-      return null;
-    } catch (AccessDeniedException e) {
-      problems.add(Place.START, "permission to read it is denied", "a file that can be read");
-      return null;
+    try {
+      return TextFiles.read(path, MAX_BYTES);
     } catch (IOException e) {
-      problems.add(Place.START, "cannot be read: " + e.getMessage(), "a file that can be read");
+      reportUnreadable(e);
       return null;
     }
-    if (bytes.length > MAX_BYTES) {
-      reportFileTooLarge();
-      return null;
-    }
-    return decodeUtf8(bytes);
   }
 
-  private @Nullable String decodeUtf8(byte[] bytes) {
-    CharsetDecoder decoder =
-        StandardCharsets.UTF_8
-            .newDecoder()
-            .onMalformedInput(CodingErrorAction.REPORT)
-            .onUnmappableCharacter(CodingErrorAction.REPORT);
-    CharBuffer text = CharBuffer.allocate(bytes.length + 1);
-    CoderResult result = decoder.decode(ByteBuffer.wrap(bytes), text, true);
-    String decodedText = text.flip().toString();
-    if (result.isError()) {
-      problems.add(
-          lineAndColumnAtEnd(decodedText), "this is not UTF-8 text", "a YAML file in UTF-8");
+  /** Returns the text of a stream, in the way of {@link #readFile}. */
+  public @Nullable String readStream(InputStream in) {
+    try {
+      return TextFiles.read(in, MAX_BYTES);
+    } catch (IOException e) {
+      reportUnreadable(e);
       return null;
     }
-    return decodedText;
   }
 
-  private void reportFileTooLarge() {
-    problems.add(
-        Place.START,
-        "the file is larger than " + MAX_BYTES / 1024 + " KB",
-        "one " + documentKind + " of at most " + MAX_BYTES + " bytes");
+  private void reportUnreadable(IOException failure) {
+    problems.add(Place.START, TextFiles.describeFailure(failure), "");
   }
 
   /**
    * Parses the text and returns its root node. Reports a problem and returns null unless the text
    * is exactly one valid YAML document within the limits.
    */
-  public @Nullable Node parseTree(String yaml) {
-    String text = yaml.startsWith(BYTE_ORDER_MARK) ? yaml.substring(1) : yaml;
+  public @Nullable Node parseTree(String text) {
     problems.setSource(text);
     if (text.length() > MAX_BYTES) {
-      reportFileTooLarge();
+      reportUnreadable(new TextFiles.TooLargeException(MAX_BYTES));
       return null;
     }
-    if (reportIfBinary(text)) {
-      return null;
-    }
+    String replacement = Character.toString(PastedCharacter.UNDECODABLE);
+    Node root = parseOrReport(UNPARSABLE.matcher(text).replaceAll(replacement));
+    PastedYaml.report(text, root, problems);
+    return root;
+  }
+
+  private @Nullable Node parseOrReport(String text) {
     try {
       return parseSingleDocument(text);
     } catch (MarkedYAMLException e) {
@@ -123,7 +103,7 @@ public final class YamlText {
       String problem = e.getProblem() == null ? "it cannot be parsed" : e.getProblem();
       problems.add(place, "this is not YAML: " + problem, "check indentation, colons, quotes");
     } catch (YAMLException e) {
-      problems.add(Place.START, "refused: " + e.getMessage(), LIMITS_HINT);
+      problems.add(Place.START, "refused: " + e.getMessage(), "at most " + MAX_DEPTH + " levels");
     }
     return null;
   }
@@ -132,7 +112,7 @@ public final class YamlText {
     LoaderOptions options = new LoaderOptions();
     options.setCodePointLimit(MAX_BYTES);
     options.setNestingDepthLimit(MAX_DEPTH);
-    options.setMaxAliasesForCollections(MAX_ALIASES);
+    options.setMaxAliasesForCollections(Integer.MAX_VALUE); // Their expansion has the limit.
     options.setAllowRecursiveKeys(false);
     // Use SnakeYAML's parser directly, because its Yaml class would also load the code that
     // constructs Java objects, which increases the beacon's memory use.
@@ -148,26 +128,34 @@ public final class YamlText {
       problems.add(second, "a second document begins here", "one " + documentKind + " in a file");
       return null;
     }
+    if (expandsBeyondLimit(root)) {
+      problems.add(
+          Place.START,
+          "the aliases expand the file to more than " + TextFiles.formatSize(MAX_EXPANDED_SIZE),
+          "fewer aliases, and none within its own anchor");
+      return null;
+    }
     return root;
   }
 
-  /** Reports the first character that YAML does not allow, and returns whether there is one. */
-  private boolean reportIfBinary(String text) {
-    OptionalInt unprintable =
-        text.codePoints().filter(c -> !StreamReader.isPrintable(c)).findFirst();
-    if (unprintable.isPresent()) {
-      problems.add(
-          lineAndColumnAtEnd(
-              text.substring(0, text.indexOf(Character.toString(unprintable.getAsInt())))),
-          String.format("character \\u%04x: this looks like a binary file", unprintable.getAsInt()),
-          "a YAML file in UTF-8");
+  private static boolean expandsBeyondLimit(Node root) {
+    long size = 0;
+    Iterator<YamlEntry> entries = YamlEntry.walk(root).iterator();
+    while (size <= MAX_EXPANDED_SIZE && entries.hasNext()) {
+      // Count the children at once, because the walk has to keep them until it gets to them.
+      size +=
+          switch (entries.next().value()) {
+            case ScalarNode scalar -> scalar.getValue().length();
+            case SequenceNode list -> list.getValue().size();
+            case MappingNode mapping ->
+                mapping.getValue().stream().mapToLong(YamlText::lengthOfKey).sum();
+            default -> 0;
+          };
     }
-    return unprintable.isPresent();
+    return size > MAX_EXPANDED_SIZE;
   }
 
-  private static Place lineAndColumnAtEnd(String text) {
-    int line = (int) text.chars().filter(c -> c == '\n').count() + 1;
-    String lastLine = text.substring(text.lastIndexOf('\n') + 1);
-    return new Place(line, lastLine.codePointCount(0, lastLine.length()) + 1);
+  private static int lengthOfKey(NodeTuple entry) {
+    return 1 + (entry.getKeyNode() instanceof ScalarNode key ? key.getValue().length() : 0);
   }
 }

@@ -102,6 +102,7 @@ class SpecFilesTest {
   void readerAcceptsGoodFilesWithoutAWarning(Path file) {
     SpecResult result = SpecReader.read(file);
     SpecResult.Valid valid = assertInstanceOf(SpecResult.Valid.class, result, result::toString);
+    assertEquals(List.of(), valid.refusals());
     assertEquals(List.of(), valid.warnings());
   }
 

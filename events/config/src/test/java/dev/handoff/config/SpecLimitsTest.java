@@ -48,9 +48,7 @@ class SpecLimitsTest {
 
   @Test
   void aFileOfFiveMegabytesIsRefused() throws IOException {
-    assertEquals(
-        "f:1:1: the file is larger than 256 KB; one cluster spec of at most 262144 bytes",
-        onlyProblem(new byte[5 << 20]));
+    assertEquals("f:1:1: the file is larger than 256 KB", onlyProblem(new byte[5 << 20]));
   }
 
   @Test
@@ -90,35 +88,48 @@ class SpecLimitsTest {
   @Test
   void binaryFileIsRefusedAtItsFirstInvalidCharacter() throws IOException {
     assertEquals(
-        "f:2:3: character \\u0000: this looks like a binary file; a YAML file in UTF-8",
+        "f:2:3: U+0000 (NULL) is not text; save the file as text in UTF-8",
         onlyProblem("a: b\nc:\u0000\u0001".getBytes(StandardCharsets.UTF_8)));
     assertEquals(
-        "f:2:2: this is not UTF-8 text; a YAML file in UTF-8",
+        "f:2:2: this is not UTF-8 text; save the file as text in UTF-8",
         onlyProblem(new byte[] {'a', '\n', 'b', (byte) 0xff, (byte) 0xfe}));
   }
 
   @Test
   void aFileThatEndsWithinACharacterIsRefused() throws IOException {
     assertEquals(
-        "f:1:2: this is not UTF-8 text; a YAML file in UTF-8",
+        "f:1:2: this is not UTF-8 text; save the file as text in UTF-8",
         onlyProblem(new byte[] {'a', (byte) 0xc3}));
   }
 
   @Test
-  void utf16IsRefused() throws IOException {
-    assertTrue(onlyProblem(GOOD.getBytes(StandardCharsets.UTF_16)).contains("is not UTF-8 text"));
-    assertTrue(
-        onlyProblem(GOOD.getBytes(StandardCharsets.UTF_16BE)).contains("looks like a binary file"));
+  void utf16WithoutAByteOrderMarkIsRefused() throws IOException {
+    assertEquals(
+        "f:1:1: U+0000 (NULL) is not text; save the file as text in UTF-8",
+        onlyProblem(GOOD.getBytes(StandardCharsets.UTF_16BE)));
   }
 
   @Test
   void unpairedSurrogateIsRefused() {
-    assertTrue(onlyProblem("cluster: \ud83d").startsWith("f:1:10: character \\ud83d"));
+    assertTrue(onlyProblem("cluster: \ud83d").startsWith("f:1:10: U+D83D"));
   }
 
   @Test
-  void aByteOrderMarkIsSkipped() {
-    assertInstanceOf(SpecResult.Valid.class, SpecReader.read("f", "\ufeff" + GOOD));
+  void aServiceMayBeSharedThroughHundredsOfAliases() {
+    StringBuilder yaml = new StringBuilder("cluster: w\nnodes: {a: }\ngroups:\n");
+    for (int i = 0; i < 200; i++) {
+      String proxy = i == 0 ? "&proxy {type: systemd, unit: haproxy, runs: everywhere}" : "*proxy";
+      yaml.append("  g%d: {resources: {proxy: %s}}\n".formatted(i, proxy));
+    }
+
+    assertInstanceOf(SpecResult.Valid.class, SpecReader.read("f", yaml.toString()));
+  }
+
+  @Test
+  void aliasesOfALongTextCountWithItsLength() {
+    String bomb = "x: &a " + "l".repeat(100_000) + "\ny: [" + "*a,".repeat(11) + "]";
+
+    assertTrue(onlyProblem(bomb).startsWith("f:1:1: the aliases expand the file"));
   }
 
   @Test
@@ -130,9 +141,7 @@ class SpecLimitsTest {
 
   @Test
   void missingFileIsRefused() {
-    assertEquals(
-        "f:1:1: there is no such file; the path of a YAML file",
-        onlyProblem(folder.resolve("nowhere.yaml")));
+    assertEquals("f:1:1: there is no such file", onlyProblem(folder.resolve("nowhere.yaml")));
   }
 
   @Test

@@ -69,42 +69,6 @@ class SpecWarningsTest {
   }
 
   @Test
-  void warnsOfAPasswordInASpec() {
-    assertEquals(
-        List.of(
-            "f:4:61: warning: 'PGPASSWORD' looks like a secret, and anyone who can view the"
-                + " cluster can read it: put it into a file on the nodes, and its path here"),
-        warnings(
-            """
-            cluster: w
-            nodes: {a: }
-            groups: {g: {resources: {
-              s: {type: process, command: [/usr/bin/app], environment: {PGPASSWORD: x}}}}}
-            """));
-  }
-
-  @ParameterizedTest
-  @ValueSource(strings = {"passwd: x", "api_token: x", "clientSecret: x", "ssh-key: x", "key: 7"})
-  void warnsOfNamesThatSecretsHave(String parameter) {
-    assertEquals(1, warnings(agent(parameter)).size());
-  }
-
-  @ParameterizedTest
-  @ValueSource(strings = {"key: /etc/app/key", "keyboard: x", "monkey: x", "tokens_file: /run/t"})
-  void doesNotWarnOfOtherNamesOrPaths(String parameter) {
-    assertEquals(List.of(), warnings(agent(parameter)));
-  }
-
-  private static String agent(String parameter) {
-    return """
-    cluster: w
-    nodes: {a: }
-    groups: {g: {resources: {s: {type: ocf, agent: "heartbeat:app", parameters: {%s}}}}}
-    """
-        .formatted(parameter);
-  }
-
-  @Test
   void warnsOfAVariableThatMakesAProgramRunOtherCode() {
     assertEquals(
         List.of(

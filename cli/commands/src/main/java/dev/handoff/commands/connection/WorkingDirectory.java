@@ -4,6 +4,7 @@ import dev.handoff.commands.installation.DeploymentSource;
 import dev.handoff.commands.stack.SamConfig;
 import dev.handoff.config.SpecReader;
 import dev.handoff.config.SpecResult;
+import dev.handoff.config.TextFiles;
 import dev.handoff.ui.InvalidInputException;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -76,7 +77,7 @@ final class WorkingDirectory {
 
   private static Optional<String> findFirstMatch(Path file, Pattern pattern) {
     try {
-      return pattern.matcher(Files.readString(file)).results().findFirst().map(m -> m.group(1));
+      return pattern.matcher(TextFiles.read(file)).results().findFirst().map(m -> m.group(1));
     } catch (IOException _) {
       return Optional.empty();
     }

@@ -3,11 +3,11 @@ package dev.handoff.commands.enroll;
 import com.google.gson.Gson;
 import com.google.gson.JsonParseException;
 import dev.handoff.commands.pool.MemberNeeds;
+import dev.handoff.config.TextFiles;
 import dev.handoff.events.spec.NodeSpec;
 import dev.handoff.ui.CloudName;
 import dev.handoff.ui.InvalidInputException;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Map;
@@ -54,7 +54,7 @@ record DeploymentFile(
             + " file: terraform output -json deployments | jq '.[\"%s\"]'".formatted(cluster);
     Members fields;
     try {
-      fields = new Gson().fromJson(Files.readString(file), Members.class);
+      fields = new Gson().fromJson(TextFiles.read(file), Members.class);
     } catch (NoSuchFileException _) {
       throw new InvalidInputException(file.toAbsolutePath() + " is missing. " + remedy);
     } catch (JsonParseException _) {

@@ -8,6 +8,7 @@ import dev.handoff.commands.account.CloudAccount;
 import dev.handoff.commands.installation.DeployedStack;
 import dev.handoff.commands.stack.SamConfig;
 import dev.handoff.commands.stack.StackSetup;
+import dev.handoff.config.TextFiles;
 import dev.handoff.dispatch.preflight.Preflight;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.Fencing;
@@ -98,7 +99,7 @@ record StackEnrollment(
   void writeDeployment(Path directory) throws InvalidInputException, IOException {
     Path file = directory.resolve(SamConfig.BEACON_SETTINGS);
     var settings =
-        new BeaconSettings(file.toString(), Files.exists(file) ? Files.readString(file) : "");
+        new BeaconSettings(file.toString(), Files.exists(file) ? TextFiles.read(file) : "");
     Map<String, String> beacons = new TreeMap<>();
     for (NodeSpec node : spec.nodes()) {
       String heading =

@@ -5,8 +5,10 @@ import dev.handoff.config.SpecProblem;
 import dev.handoff.config.SpecReader;
 import dev.handoff.config.SpecResult;
 import dev.handoff.events.spec.ClusterSpec;
+import dev.handoff.events.text.Secrets;
 import dev.handoff.importer.draft.AllowEntries;
 import dev.handoff.ui.InvalidInputException;
+import dev.handoff.ui.operator.SpecAcceptance;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -32,7 +34,8 @@ record Draft(
    */
   static Draft parse(String text, List<String> notes, boolean complete)
       throws InvalidInputException {
-    return switch (SpecReader.read(ProjectFiles.SPEC, text)) {
+    return switch (SpecAcceptance.check(
+        ProjectFiles.SPEC, SpecReader.read(ProjectFiles.SPEC, text))) {
       case SpecResult.Valid valid ->
           new Draft(
               text,
@@ -47,7 +50,7 @@ record Draft(
             "the spec would be invalid, so nothing was written\n"
                 + problem
                 + "\n  "
-                + line.strip());
+                + Secrets.mask(line.strip()));
       }
     };
   }

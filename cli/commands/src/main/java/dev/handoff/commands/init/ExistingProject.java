@@ -2,9 +2,11 @@ package dev.handoff.commands.init;
 
 import dev.handoff.commands.stack.SamConfig;
 import dev.handoff.config.Formats;
+import dev.handoff.config.TextFiles;
 import dev.handoff.ui.CloudName;
 import dev.handoff.ui.InvalidInputException;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -53,7 +55,7 @@ record ExistingProject(Path directory, CloudName cloud, String tfvarsText, Other
     ProjectFiles files = new ProjectFiles(directory);
     ExistingProject project =
         new ExistingProject(
-            directory, files.readCloud(), Files.readString(tfvarsFile), OtherClusters.read(files));
+            directory, files.readCloud(), TextFiles.read(tfvarsFile), OtherClusters.read(files));
     if (Files.exists(project.clusterDirectory(cluster))
         || project.clusters().hasClusterNamed(cluster)) {
       throw new InvalidInputException(
@@ -114,7 +116,10 @@ record ExistingProject(Path directory, CloudName cloud, String tfvarsText, Other
     if (routeTableIds.isEmpty()) {
       return List.of();
     }
-    Matcher list = ROUTE_TABLES_VARIABLE.matcher(tfvarsText);
+    // Edit the bytes instead of the text, so that a comment in any encoding stays as it is.
+    Path file = directory.resolve(ProjectFiles.VARIABLES);
+    Matcher list =
+        ROUTE_TABLES_VARIABLE.matcher(Files.readString(file, StandardCharsets.ISO_8859_1));
     if (!list.find()) {
       return List.of(
           "Add %s to dynamodb_route_tables in terraform.tfvars."
@@ -127,9 +132,10 @@ record ExistingProject(Path directory, CloudName cloud, String tfvarsText, Other
         .map(MatchResult::group)
         .forEach(tables::add);
     Files.writeString(
-        directory.resolve(ProjectFiles.VARIABLES),
+        file,
         list.replaceFirst(
-            "dynamodb_route_tables = " + TerraformFiles.toHclList(List.copyOf(tables))));
+            "dynamodb_route_tables = " + TerraformFiles.toHclList(List.copyOf(tables))),
+        StandardCharsets.ISO_8859_1);
     return List.of();
   }
 }

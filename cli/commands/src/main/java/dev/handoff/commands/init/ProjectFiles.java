@@ -1,10 +1,10 @@
 package dev.handoff.commands.init;
 
 import dev.handoff.commands.stack.SamConfig;
+import dev.handoff.config.TextFiles;
 import dev.handoff.ui.CloudName;
 import dev.handoff.ui.InvalidInputException;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
@@ -68,8 +68,7 @@ record ProjectFiles(Path directory) {
   CloudName readCloud() throws IOException {
     try (var files = Files.newDirectoryStream(directory, "[!.]*.tf")) {
       for (Path file : files) {
-        if (Files.readString(file, StandardCharsets.ISO_8859_1)
-            .contains(VendorFolder.NAME + "/terraform/oci")) {
+        if (TextFiles.read(file).contains(VendorFolder.NAME + "/terraform/oci")) {
           return CloudName.oci;
         }
       }
@@ -112,7 +111,7 @@ record ProjectFiles(Path directory) {
     Path file = directory.resolve(".gitignore");
     List<String> missing = new ArrayList<>(List.of(".terraform/", "*.tfstate*"));
     try {
-      String text = Files.exists(file) ? Files.readString(file, StandardCharsets.ISO_8859_1) : "";
+      String text = Files.exists(file) ? TextFiles.read(file) : "";
       missing.removeAll(text.lines().toList());
       if (!missing.isEmpty()) {
         String separator = text.isEmpty() || text.endsWith("\n") ? "" : "\n";

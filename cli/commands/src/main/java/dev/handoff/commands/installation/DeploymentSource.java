@@ -1,8 +1,8 @@
 package dev.handoff.commands.installation;
 
+import dev.handoff.config.TextFiles;
 import dev.handoff.ui.InvalidInputException;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
@@ -22,13 +22,13 @@ public record DeploymentSource(String name, Deployment deployment, @Nullable Str
    */
   public static DeploymentSource read(Path file) throws InvalidInputException {
     try {
-      String json = Files.readString(file);
+      String json = TextFiles.read(file);
       return new DeploymentSource(
           file.toString(),
           Deployment.parse(json),
           DeploymentJson.findString(DeploymentJson.extractObject(json), "enrolls"));
     } catch (IOException e) {
-      throw new InvalidInputException(file + ": it cannot be read: " + e);
+      throw new InvalidInputException(file + ": " + TextFiles.describeFailure(e));
     } catch (MalformedDeploymentException e) {
       throw new InvalidInputException(file + ": " + e.getMessage());
     }

@@ -9,10 +9,10 @@ import com.oracle.bmc.auth.AuthenticationDetailsProvider;
 import com.oracle.bmc.auth.ConfigFileAuthenticationDetailsProvider;
 import com.oracle.bmc.auth.SessionTokenAuthenticationDetailsProvider;
 import com.oracle.bmc.util.internal.FileUtils;
+import dev.handoff.config.TextFiles;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.Base64;
@@ -100,7 +100,7 @@ public final class OciAccess {
     try {
       // Rename the DEFAULT section before parsing, to see only the profile's own values. The SDK
       // does not report which values are inherited from DEFAULT.
-      String text = Files.readString(Path.of(FileUtils.expandUserHome(file)));
+      String text = TextFiles.read(Path.of(FileUtils.expandUserHome(file)));
       byte[] withoutDefault = text.replace("[DEFAULT]", "[other]").getBytes(StandardCharsets.UTF_8);
       ownValues = ConfigFileReader.parse(new ByteArrayInputStream(withoutDefault), profile);
     } catch (IOException | IllegalArgumentException _) {
@@ -140,7 +140,7 @@ public final class OciAccess {
   private static AuthenticationDetailsProvider loadSessionCredentials(
       ConfigFile config, String profile) throws IOException {
     String token =
-        Files.readString(Path.of(FileUtils.expandUserHome(config.get(TOKEN_FILE_KEY)))).strip();
+        TextFiles.read(Path.of(FileUtils.expandUserHome(config.get(TOKEN_FILE_KEY)))).strip();
     String[] parts = token.split("\\.", -1);
     if (parts.length != 3
         || !(JsonParser.parseString(

@@ -24,7 +24,7 @@ import picocli.CommandLine.Parameters;
       "Check a cluster spec or a lab scenario for errors.",
       "The command reports each error with its line and column, and needs no cloud"
           + " account. It also refuses a spec that does not choose its protection from split brain,"
-          + " omits the prefix of a private IP, or stops a group that would keep serving. The exit code is 1 if the spec is valid but"
+          + " omits the prefix of a private IP, stops a group that would keep serving, or holds a password. The exit code is 1 if the spec is valid but"
           + " still contains placeholders."
     },
     footer = "handoff validate cluster.yaml")
@@ -72,7 +72,7 @@ public final class ValidateCommand extends BaseCommand {
       case SpecResult.Invalid invalid -> printErrors(invalid.toString());
       case SpecResult.Valid valid -> {
         valid.warnings().forEach(out()::println);
-        List<String> placeholders = Placeholders.findIn(file, valid.spec());
+        List<String> placeholders = Placeholders.findIn(file, valid);
         if (!valid.openChoices().isEmpty()) {
           placeholders.forEach(err()::println);
           yield printErrors(valid.describeOpenChoices());

@@ -7,7 +7,6 @@ import dev.handoff.importer.model.Entry.Node;
 import dev.handoff.importer.model.IgnoredSetting.Effect;
 import dev.handoff.importer.model.MalformedConfigurationException;
 import dev.handoff.importer.model.Settings;
-import java.nio.charset.StandardCharsets;
 import java.time.ZoneId;
 import java.util.HashSet;
 import java.util.Map;
@@ -64,7 +63,7 @@ public final class ConfigurationReader {
    */
   public static void readElement(String xml, int line, ConfigurationBuilder builder)
       throws MalformedConfigurationException {
-    Element element = XmlTree.read(("\n".repeat(line - 1) + xml).getBytes(StandardCharsets.UTF_8));
+    Element element = XmlTree.read("\n".repeat(line - 1) + xml);
 
     String parent =
         switch (element.name()) {

@@ -1,10 +1,9 @@
 package dev.handoff.importer.cib;
 
+import dev.handoff.config.TextFiles;
 import dev.handoff.importer.model.MalformedConfigurationException;
-import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.file.Files;
+import java.io.StringReader;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -23,12 +22,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class XmlTree {
 
-  /**
-   * The maximum size of a document. For comparison, the largest CIB in Pacemaker's own tests is 2
-   * MB.
-   */
-  static final int MAX_BYTES = 8 << 20;
-
   private static final int MAX_ELEMENTS = 400_000;
   private static final int MAX_DEPTH = 64;
 
@@ -37,34 +30,28 @@ public final class XmlTree {
   /**
    * Reads an XML file, and returns its root element.
    *
-   * @throws IOException if the file cannot be read
-   * @throws MalformedConfigurationException if the file is empty, too large or not well-formed
+   * @throws IOException if the file cannot be read, or is too large
+   * @throws MalformedConfigurationException if the file is empty, too deep or not well-formed
    */
   public static Element read(Path file) throws IOException, MalformedConfigurationException {
-    try (InputStream in = Files.newInputStream(file)) {
-      return read(in.readNBytes(MAX_BYTES + 1));
-    }
+    return read(TextFiles.read(file));
   }
 
   /**
    * Parses an XML document, and returns its root element.
    *
-   * @throws MalformedConfigurationException if the document is empty, too large or not well-formed
+   * @throws MalformedConfigurationException if the document is empty, too deep or not well-formed
    */
-  public static Element read(byte[] document) throws MalformedConfigurationException {
-    if (document.length == 0) {
+  public static Element read(String document) throws MalformedConfigurationException {
+    if (document.isEmpty()) {
       throw new MalformedConfigurationException("the file is empty");
-    }
-    if (document.length > MAX_BYTES) {
-      throw new MalformedConfigurationException(
-          "the file is larger than %d MB".formatted(MAX_BYTES >> 20));
     }
     XMLInputFactory factory = XMLInputFactory.newDefaultFactory();
     factory.setProperty(XMLInputFactory.SUPPORT_DTD, false);
     factory.setProperty(XMLInputFactory.IS_SUPPORTING_EXTERNAL_ENTITIES, false);
     factory.setProperty(XMLInputFactory.IS_REPLACING_ENTITY_REFERENCES, false);
     try {
-      XMLStreamReader reader = factory.createXMLStreamReader(new ByteArrayInputStream(document));
+      XMLStreamReader reader = factory.createXMLStreamReader(new StringReader(document));
       return readElementTree(reader);
     } catch (XMLStreamException e) {
       throw notWellFormedError(e);

@@ -76,8 +76,8 @@ public final class AllowEntries {
     }
     String yaml = "allow: {" + String.join(", ", keys) + "}";
     String hint =
-        yaml.contains(PLACEHOLDER)
-            ? " (replace FILL-IN with the program's directory or the secret value)"
+        yaml.contains("/" + PLACEHOLDER + "/")
+            ? " (replace /FILL-IN with the program's directory)"
             : "";
     return Optional.of(
         "before 'handoff apply', each node needs this in beacon.yaml, or in beacon_settings if you use 'handoff enroll'%s: %s"
@@ -106,7 +106,6 @@ public final class AllowEntries {
   }
 
   private static String formatParameter(Map.Entry<String, String> parameter) {
-    String name = parameter.getKey();
-    return Json.write(name + "=" + (Quoting.isSecret(name) ? PLACEHOLDER : parameter.getValue()));
+    return Json.write(parameter.getKey() + "=" + parameter.getValue());
   }
 }

@@ -1,7 +1,6 @@
 package dev.handoff.importer.draft;
 
-import java.util.Locale;
-import java.util.regex.Pattern;
+import dev.handoff.events.text.Secrets;
 import org.yaml.snakeyaml.DumperOptions;
 import org.yaml.snakeyaml.DumperOptions.ScalarStyle;
 import org.yaml.snakeyaml.Yaml;
@@ -10,7 +9,6 @@ import org.yaml.snakeyaml.Yaml;
 public final class Quoting {
 
   private static final int MAX_LENGTH = 80;
-  private static final Pattern SECRET = Pattern.compile(".*(passw|secret|token|key).*");
 
   /**
    * The YAML writer used to test whether a scalar needs quotes. It is not thread-safe, so access is
@@ -20,21 +18,19 @@ public final class Quoting {
 
   private Quoting() {}
 
-  /**
-   * Returns a setting's value shortened for a message, or "(not shown)" if the setting's name
-   * suggests a secret.
-   */
+  /** Returns a setting's value for a message: shortened, and with its secrets masked. */
   public static String redactOrTruncate(String name, String value) {
-    return isSecret(name) ? "(not shown)" : truncate(value);
+    return truncate(Secrets.maskSetting(name, value));
   }
 
-  static boolean isSecret(String name) {
-    return SECRET.matcher(name.toLowerCase(Locale.ROOT)).matches();
+  /** Returns a text for the spec, with a placeholder in the place of each secret. */
+  public static String withoutSecrets(String text) {
+    return Secrets.replace(text, "FILL-IN");
   }
 
-  /** Returns the first 80 characters of a value, on one line. */
+  /** Returns the first 80 characters of a value, on one line and with its secrets masked. */
   public static String truncate(String value) {
-    String line = toSingleLine(value);
+    String line = toSingleLine(Secrets.mask(value));
     return line.length() <= MAX_LENGTH ? line : line.substring(0, MAX_LENGTH) + "…";
   }
 

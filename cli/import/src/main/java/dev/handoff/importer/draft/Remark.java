@@ -1,5 +1,7 @@
 package dev.handoff.importer.draft;
 
+import dev.handoff.events.text.Secrets;
+
 /**
  * A message to the operator about a part of the imported configuration that was not copied
  * unchanged.
@@ -10,6 +12,10 @@ package dev.handoff.importer.draft;
  * @param subject the ID of the affected resource or group, or an empty string for the whole cluster
  */
 public record Remark(Kind kind, String file, int line, String item, String reason, String subject) {
+
+  public Remark {
+    item = Secrets.mask(item);
+  }
 
   /** How the import handled a part of the configuration. The most severe kind comes first. */
   public enum Kind {

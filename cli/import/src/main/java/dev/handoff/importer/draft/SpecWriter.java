@@ -6,6 +6,7 @@ import dev.handoff.config.SpecResult;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.GroupSpec;
 import dev.handoff.events.spec.Service;
+import dev.handoff.ui.operator.SpecAcceptance;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
@@ -128,14 +129,17 @@ public final class SpecWriter {
   }
 
   /**
-   * Validates the spec, and returns its text with any validation errors and all remarks. The
-   * remarks that need the operator's action come first, then the placeholders, then all others.
+   * Checks the spec as {@code validate} does, and returns its text with any validation errors and
+   * all remarks. The remarks that need the operator's action come first, then the placeholders,
+   * then all others.
    */
   public ImportResult.Imported buildResult() {
     Set<String> messages = new LinkedHashSet<>();
+    List<String> warnings = new ArrayList<>();
     List<String> problems =
-        switch (SpecReader.read(name, text())) {
+        switch (SpecAcceptance.check(name, SpecReader.read(name, text()))) {
           case SpecResult.Valid valid -> {
+            warnings.addAll(valid.warnings());
             messages.addAll(markIncompleteStops(valid));
             addMonitorAndAllowListNotes(valid.spec());
             yield List.of();
@@ -151,7 +155,7 @@ public final class SpecWriter {
     messages.addAll(placeholders);
     remarks.stream().map(Remark::describe).forEach(messages::add);
     messages.addAll(notes);
-    return new ImportResult.Imported(text(), List.copyOf(messages), problems, isComplete);
+    return new ImportResult.Imported(text(), List.copyOf(messages), warnings, problems, isComplete);
   }
 
   private String text() {

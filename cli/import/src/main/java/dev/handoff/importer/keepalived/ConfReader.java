@@ -1,5 +1,6 @@
 package dev.handoff.importer.keepalived;
 
+import dev.handoff.importer.draft.PastedText;
 import dev.handoff.importer.draft.Remarks;
 import dev.handoff.importer.model.MalformedConfigurationException;
 import java.util.ArrayDeque;
@@ -119,6 +120,7 @@ public final class ConfReader {
   }
 
   private void parseFile(Source source) throws MalformedConfigurationException {
+    PastedText.KEEPALIVED.check(source.name(), source.text(), remarks);
     int lineNumber = 0;
     for (String line : source.text().lines().toList()) {
       lineNumber++;
@@ -222,10 +224,6 @@ public final class ConfReader {
     Matcher word = WORD.matcher(text);
     while (word.find() && !word.group().matches("[#!].*")) {
       String token = word.group();
-      if (token.contains("\uFFFD")) {
-        throw new MalformedConfigurationException(
-            file, lineNumber, word.start() + 1, "not UTF-8 text");
-      }
       if (!token.matches("[{}\"]")) {
         words.add(word.group(1) == null ? token : ESCAPE.matcher(word.group(2)).replaceAll("$1"));
         continue;

@@ -281,10 +281,7 @@ public final class KeepalivedImport {
         remarks.add(
             Kind.LEFT_OUT,
             line,
-            (keyword
-                    + " "
-                    + Quoting.redactOrTruncate(keyword.replace("pass", "passw"), line.word(1)))
-                .strip(),
+            (keyword + " " + Quoting.redactOrTruncate(keyword, line.word(1))).strip(),
             unsupportedKeywordReason(keyword));
       }
     }

@@ -1,7 +1,7 @@
 package dev.handoff.importer.keepalived;
 
+import dev.handoff.config.TextFiles;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -116,9 +116,7 @@ public record NearbyFiles(List<Source> suppliedFiles) implements Source.Finder {
         if (Files.isRegularFile(file)
             && file.toRealPath().startsWith(baseDirectory)
             && Files.size(file) <= MAX_BYTES) {
-          found.add(
-              new Source(
-                  file.toString(), new String(Files.readAllBytes(file), StandardCharsets.UTF_8)));
+          found.add(new Source(file.toString(), TextFiles.read(file)));
         }
       }
     } catch (IOException | IllegalArgumentException e) {

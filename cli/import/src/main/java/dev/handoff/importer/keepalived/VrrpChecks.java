@@ -186,7 +186,7 @@ final class VrrpChecks {
           addCheck(nodeConfig, trackLine.word(0), check);
           if (kind.equals("script")) {
             effects.reportSideEffects(
-                check.definition(), Passwords.redact(check.definition().takeValue(kind, "")));
+                check.definition(), Quoting.withoutSecrets(check.definition().takeValue(kind, "")));
           }
         }
       }
@@ -231,7 +231,7 @@ final class VrrpChecks {
       Directive block, Directive trackLine, String kind, boolean ignoreWeight)
       throws MalformedConfigurationException {
     String originalText = block.takeValue(kind, "").strip();
-    String text = Passwords.redact(originalText);
+    String text = Quoting.withoutSecrets(originalText);
     if (!text.equals(originalText)) {
       remarks.add(
           Kind.LEFT_OUT,

@@ -3,6 +3,7 @@ package dev.handoff.importer.pacemaker;
 import static dev.handoff.importer.pacemaker.SettingValues.Range.DAMPENING_RANGE;
 import static dev.handoff.importer.pacemaker.SettingValues.Range.MONITOR_RANGE;
 
+import dev.handoff.events.text.Secrets;
 import dev.handoff.importer.draft.Field;
 import dev.handoff.importer.draft.Quoting;
 import dev.handoff.importer.draft.Remarks;
@@ -93,7 +94,7 @@ final class Monitors {
         primitive.agent().toString().equals("ocf:heartbeat:apache")
             && List.of("testregex", "testregex10", "testurl", "testconffile").stream()
                 .allMatch(name -> primitive.parameters().get(name) == null);
-    return url != null && isPlainApache && isValidHttpUrl(url.value())
+    return url != null && isPlainApache && suitsHttpMonitor(url.value())
         ? "http: " + Quoting.toQuotedYamlScalar(url.value())
         : "";
   }
@@ -106,11 +107,14 @@ final class Monitors {
     return checkYaml.startsWith("http:");
   }
 
-  private static boolean isValidHttpUrl(String text) {
+  private static boolean suitsHttpMonitor(String text) {
     try {
       URI uri = new URI(text);
       boolean web = "http".equals(uri.getScheme()) || "https".equals(uri.getScheme());
-      return web && uri.getHost() != null && uri.getPort() <= 65_535;
+      // The agent's own check sends a login, and gets a secret from a file. A monitor does neither.
+      boolean isPublic =
+          uri.getRawUserInfo() == null && Secrets.judgeText(text) == Secrets.Verdict.NONE;
+      return web && isPublic && uri.getHost() != null && uri.getPort() <= 65_535;
     } catch (URISyntaxException e) {
       // Do not convert a malformed URL into an HTTP check. The resource agent's own check still
       // receives the URL unchanged.

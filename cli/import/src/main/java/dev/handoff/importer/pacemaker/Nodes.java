@@ -1,6 +1,7 @@
 package dev.handoff.importer.pacemaker;
 
 import dev.handoff.config.Formats;
+import dev.handoff.events.text.Secrets;
 import dev.handoff.importer.draft.Field;
 import dev.handoff.importer.draft.Quoting;
 import dev.handoff.importer.draft.Remarks;
@@ -97,6 +98,11 @@ final class Nodes {
         }
       } else if (probeAttributes.contains(name)) {
         remarks.reportLeftOut(setting.line(), description, "a probe publishes this attribute");
+      } else if (Secrets.judgeSetting(name, setting.value()) != Secrets.Verdict.NONE) {
+        remarks.reportLeftOut(
+            setting.line(),
+            description,
+            "it may be a secret, and every node and viewer can read a spec: add it yourself if a rule needs it");
       } else if (!Formats.ATTRIBUTE.matches(name)) {
         remarks.reportLeftOut(
             setting.line(),

@@ -2,6 +2,8 @@ package dev.handoff.importer.pacemaker;
 
 import dev.handoff.config.Formats;
 import dev.handoff.events.spec.ServiceType;
+import dev.handoff.events.text.Secrets;
+import dev.handoff.events.text.Secrets.Verdict;
 import dev.handoff.importer.draft.Field;
 import dev.handoff.importer.draft.ImportedPrograms;
 import dev.handoff.importer.draft.Quoting;
@@ -198,8 +200,7 @@ final class Services {
         });
   }
 
-  private static List<Field> convertAgentParameters(
-      Primitive primitive, ConsumableSettings parameters) {
+  private List<Field> convertAgentParameters(Primitive primitive, ConsumableSettings parameters) {
     List<Field> parameterFields = new ArrayList<>();
     primitive
         .parameters()
@@ -207,7 +208,8 @@ final class Services {
         .forEach((name, setting) -> {
           if (Formats.PARAMETER.matches(name)) {
             parameters.take(name);
-            parameterFields.add(Field.of(name, Quoting.toYamlScalar(setting.value())));
+            parameterFields.add(
+                Field.of(name, Quoting.toYamlScalar(convertParameter(primitive, name, setting))));
           }
         });
     int level = CheckLevels.deepestSupportedLevel(primitive);
@@ -217,5 +219,25 @@ final class Services {
     }
     parameterFields.sort(java.util.Comparator.comparing(Field::key));
     return parameterFields;
+  }
+
+  /** Returns a parameter's value for the spec, which for a secret is a file on the nodes. */
+  private String convertParameter(Primitive primitive, String name, Setting setting) {
+    String value = setting.value();
+    String file = Secrets.FOLDER + primitive.id().replaceAll("[^\\w.-]", "_") + "-" + name;
+    // A parameter that takes a path gets no file's content, so only its own text can be a secret.
+    boolean takesFile = Secrets.refersToFile(name, file);
+    Verdict verdict = takesFile ? Secrets.judgeSetting(name, value) : Secrets.judgeText(value);
+    if (verdict == Verdict.NONE) {
+      return value;
+    }
+    remarks.reportLeftOut(
+        setting.line(),
+        "the value of %s of %s".formatted(name, primitive.id()),
+        "every node and viewer can read a spec: "
+            + (takesFile
+                ? "save the value on each node as %s, which only root may read".formatted(file)
+                : "write a value without the secret"));
+    return takesFile ? file : Quoting.withoutSecrets(value);
   }
 }

@@ -28,13 +28,13 @@ import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -183,8 +183,7 @@ public class LabCommand extends BaseCommand {
               target -> FailoverScenario.createWhenActive(valid.spec(), target, new SystemTime()));
       case SpecResult.Valid valid -> {
         var initialApply =
-            OperatorCommand.Apply.ofFile(
-                withInteractiveMoveLimit(valid.spec(), file), valid.text());
+            OperatorCommand.Apply.ofFile(withInteractiveMoveLimit(valid), valid.text());
         if (!json && AnsiColors.isTerminal()) {
           runOnTerminal(initialApply);
         } else {
@@ -200,11 +199,12 @@ public class LabCommand extends BaseCommand {
    * interactive user would exceed the default limit within minutes. If the file sets {@code
    * limits}, the spec is returned unchanged, even if those limits equal the defaults.
    */
-  private static ClusterSpec withInteractiveMoveLimit(ClusterSpec spec, Path file)
-      throws IOException {
+  private static ClusterSpec withInteractiveMoveLimit(SpecResult.Valid valid) {
+    ClusterSpec spec = valid.spec();
     boolean fileSetsLimits =
-        Files.isRegularFile(file)
-            && Files.readAllLines(file).stream().anyMatch(line -> line.startsWith("limits:"));
+        Objects.requireNonNullElse(valid.text(), "")
+            .lines()
+            .anyMatch(line -> line.startsWith("limits:"));
     return !fileSetsLimits && spec.limits().equals(Limits.DEFAULT)
         ? spec.withLimits(new Limits(60, Duration.ofMinutes(1), Duration.ZERO))
         : spec;

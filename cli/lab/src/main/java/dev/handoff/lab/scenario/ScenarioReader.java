@@ -10,10 +10,12 @@ import dev.handoff.config.SpecResult;
 import dev.handoff.config.YamlText;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.ui.Variables;
+import dev.handoff.ui.operator.SpecAcceptance;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.yaml.snakeyaml.nodes.MappingNode;
 import org.yaml.snakeyaml.nodes.Node;
@@ -47,12 +49,14 @@ public final class ScenarioReader {
     String text = yaml.readFile(file);
     Node root = text == null ? null : yaml.parseTree(variables.substitute(text, problems));
     Scenario scenario = root == null ? null : parseScenario(root);
-    if (scenario != null && problems.hasNoErrors()) {
-      return new ScenarioResult.Valid(scenario, specText, warnings);
-    }
-    List<SpecProblem> all = new ArrayList<>(problems.sortedErrors());
-    all.addAll(problemsOfSpec);
-    return new ScenarioResult.Invalid(all);
+    List<SpecProblem> mistakes =
+        Stream.of(problems.sortedErrors(), problems.sortedRefusals(), problemsOfSpec)
+            .flatMap(List::stream)
+            .distinct()
+            .toList();
+    return scenario != null && mistakes.isEmpty()
+        ? new ScenarioResult.Valid(scenario, specText, warnings)
+        : new ScenarioResult.Invalid(mistakes);
   }
 
   private @Nullable Scenario parseScenario(Node root) {
@@ -82,7 +86,7 @@ public final class ScenarioReader {
   private @Nullable ClusterSpec readSpec(Fields fields, Node node) {
     SpecResult result =
         node instanceof MappingNode
-            ? SpecFile.checkAdmission(file, SpecReader.read(node, problems))
+            ? SpecAcceptance.check(file.toString(), SpecReader.read(node, problems))
             : SpecFile.read(specPath(fields), variables);
     return switch (result) {
       case SpecResult.Valid valid -> {

@@ -65,12 +65,13 @@ public final class OperatorVerbs {
 
     @Override
     public OperatorCommand.Apply command(Path directory) throws InvalidInputException {
-      return switch (SpecReader.read(directory.resolve(file))) {
+      Path path = directory.resolve(file);
+      return switch (SpecAcceptance.check(path.toString(), SpecReader.read(path))) {
         case SpecResult.Valid valid when !valid.openChoices().isEmpty() ->
             throw new InvalidInputException(valid.describeOpenChoices());
         case SpecResult.Valid valid -> {
-          warnings = PlacementWarnings.addTo(valid).warnings();
-          placeholders = Placeholders.findIn(directory.resolve(file), valid.spec());
+          warnings = valid.warnings();
+          placeholders = Placeholders.findIn(path, valid);
           text = Objects.requireNonNullElse(valid.text(), "");
           var apply = OperatorCommand.Apply.ofFile(valid.spec(), valid.text());
           yield yes ? apply.withAllAgreed() : apply;

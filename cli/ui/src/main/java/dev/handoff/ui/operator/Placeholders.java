@@ -1,13 +1,11 @@
 package dev.handoff.ui.operator;
 
 import dev.handoff.config.SpecProblem;
+import dev.handoff.config.SpecResult;
 import dev.handoff.events.json.Json;
-import dev.handoff.events.spec.ClusterSpec;
-import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -21,17 +19,17 @@ public final class Placeholders {
   /**
    * Returns one message with file, line and column for each placeholder outside of comments.
    *
-   * @param spec the spec that was parsed from the file
+   * @param valid what was read from the file
    */
-  public static List<String> findIn(Path file, ClusterSpec spec) {
+  public static List<String> findIn(Path file, SpecResult.Valid valid) {
     List<String> placeholders =
-        WORD.matcher(Json.write(spec))
+        WORD.matcher(Json.write(valid.spec()))
             .results()
             .map(word -> word.group())
             .filter(word -> word.contains(PLACEHOLDER_TEXT))
             .distinct()
             .toList();
-    List<String> lines = placeholders.isEmpty() ? List.of() : readLinesIfRegularFile(file);
+    List<String> lines = Objects.requireNonNullElse(valid.text(), "").lines().toList();
     return placeholders.stream()
         .map(word ->
             problemAt(
@@ -43,14 +41,6 @@ public final class Placeholders {
         .sorted()
         .map(SpecProblem::toString)
         .toList();
-  }
-
-  private static List<String> readLinesIfRegularFile(Path file) {
-    try {
-      return Files.isRegularFile(file) ? Files.readAllLines(file) : List.of();
-    } catch (IOException e) {
-      throw new UncheckedIOException(file + " cannot be read", e);
-    }
   }
 
   /**
@@ -66,8 +56,8 @@ public final class Placeholders {
         return new SpecProblem(file.toString(), i + 1, found.start() + 1, description, remedy);
       }
     }
-    // Point to the start of the file if the word is not found, which happens if the word came
-    // from a variable or the spec from a pipe.
+    // Point to the start of the file if the word is not found, which happens if the file
+    // spells it with an escape.
     return new SpecProblem(file.toString(), 1, 1, description, remedy);
   }
 }

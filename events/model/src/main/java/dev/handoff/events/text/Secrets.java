@@ -169,9 +169,10 @@ public final class Secrets {
     int next = 0;
     for (String word : command) {
       List<Match> inWord = new ArrayList<>();
-      // No shell reads the word, so a value that begins with '$' is meant as it stands.
+      // Unless the word is a shell's script, a value that begins with '$' is meant as it stands.
+      boolean isScript = !byWord.isEmpty() && command.get(byWord.size() - 1).matches("-[a-z]*c");
       Matcher assignment = ASSIGNMENT.matcher(word);
-      if (assignment.matches()) {
+      if (!isScript && assignment.matches()) {
         Verdict verdict = judgeByName(assignment.group(1), assignment.group(2));
         if (verdict != Verdict.NONE) {
           inWord.add(new Match(assignment.start(2), word.length(), verdict));

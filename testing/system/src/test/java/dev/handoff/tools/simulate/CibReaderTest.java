@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -41,7 +40,7 @@ class CibReaderTest {
       """;
 
   private static Reading read(String document) {
-    return CibReader.read(document.getBytes(StandardCharsets.UTF_8), RandomCib.NOW);
+    return CibReader.read(document, RandomCib.NOW);
   }
 
   private static String invalid(String document) {

@@ -11,7 +11,6 @@ import dev.handoff.placement.Placement;
 import dev.handoff.placement.PlacementProblem;
 import dev.handoff.placement.Term;
 import dev.handoff.testing.Level;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -23,8 +22,7 @@ class CorpusTest {
   private static final List<Corpus.Case> CASES = Corpus.cases();
 
   private static PlacementProblem problem(Corpus.Case saved) {
-    byte[] document = saved.document().getBytes(StandardCharsets.UTF_8);
-    return switch (CibReader.read(document, RandomCib.NOW)) {
+    return switch (CibReader.read(saved.document(), RandomCib.NOW)) {
       case Reading.Understood understood -> understood.problem();
       case Reading.Unsupported unsupported -> throw new AssertionError(saved + ": " + unsupported);
       case Reading.Invalid invalid -> throw new AssertionError(saved + ": " + invalid);

@@ -48,7 +48,7 @@ final class CrmSimulate {
     Element revised;
     try {
       revised =
-          XmlTree.read(process.getInputStream().readAllBytes())
+          XmlTree.read(new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8))
               .selfAndDescendants()
               .filter(e -> e.hasName("revised_cluster_status"))
               .findFirst()

@@ -2,7 +2,6 @@ package dev.handoff.tools.simulate;
 
 import dev.handoff.placement.PlacementResult;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -60,7 +59,7 @@ public final class Differential {
 
   /** Returns our placement; "-" means stopped. */
   static Map<String, String> ours(String document) {
-    Reading reading = CibReader.read(document.getBytes(StandardCharsets.UTF_8), RandomCib.NOW);
+    Reading reading = CibReader.read(document, RandomCib.NOW);
     return switch (reading) {
       case Reading.Understood r -> CrmSimulate.summary(r.place());
       case Reading.Unsupported u -> Map.of("unsupported", u.why());

@@ -21,7 +21,6 @@ import dev.handoff.tools.simulate.CloneComparison.Instance;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -88,7 +87,7 @@ class ImportDifferentialTest {
           || outcome == Outcome.OTHER_TIE_BREAK
           || outcome == Outcome.DIFFERENT) {
         complete++;
-        Element cib = XmlTree.read(variant.imported().getBytes(StandardCharsets.UTF_8));
+        Element cib = XmlTree.read(variant.imported());
         count(
             cib.children()
                 .getFirst()
@@ -136,7 +135,7 @@ class ImportDifferentialTest {
   }
 
   private Outcome compare(String name, CibVariant variant) throws IOException {
-    byte[] simulated = variant.simulated().getBytes(StandardCharsets.UTF_8);
+    String simulated = variant.simulated();
     PlacementProblem cib =
         assertInstanceOf(Reading.Understood.class, CibReader.read(simulated, RandomCib.NOW), name)
             .problem();

@@ -48,7 +48,7 @@ public final class CibReader {
   }
 
   /** Reads a CIB document. */
-  public static Reading read(byte[] document, Instant now) {
+  public static Reading read(String document, Instant now) {
     try {
       return read(XmlTree.read(document), now);
     } catch (MalformedConfigurationException e) {
