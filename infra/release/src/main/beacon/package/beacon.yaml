@@ -28,7 +28,8 @@
 #    # A script of your own with any arguments; with '/' at the end, all in that folder and below.
 #    - /usr/local/lib/handoff/
 #  # Variables that a spec may set for processes: NAME=VALUE. A bare NAME allows any value; or: any
-#  environment: [PORT=8080]
+#  # Never write a password here: its file's path stands for it, as in the spec.
+#  environment: [PORT=8080, DB_PASSWORD=/etc/handoff/secrets/db]
 #  # Certificates and keys that https checks may read, written like the programs; or: any
 #  files: [/etc/handoff/tls/]
 #  # Resource agents, or: any

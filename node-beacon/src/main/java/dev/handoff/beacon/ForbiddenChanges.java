@@ -9,8 +9,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Detects plans that change a service into one that this machine's allowlist forbids. The beacon
- * refuses such plans.
+ * Detects plans that change a service into one that this machine's allowlist forbids, or whose
+ * secret file it lacks. The beacon refuses such plans.
  *
  * <p>For example, if a spec gives a running server a forbidden argument, the beacon would stop the
  * server for the restart, and then refuse to start it. A plan that only adds a forbidden service
@@ -29,7 +29,7 @@ final class ForbiddenChanges {
   /**
    * Creates a detector that has not accepted any plan yet.
    *
-   * @param forbiddenReason returns why the allowlist forbids a service, or null if the service is
+   * @param forbiddenReason returns why this machine forbids a service, or null if the service is
    *     allowed
    */
   ForbiddenChanges(Function<Service, @Nullable String> forbiddenReason) {

@@ -36,7 +36,7 @@ final class PlanLoader {
     this.transport = transport;
     this.state = state;
     this.host = host;
-    this.forbiddenChanges = new ForbiddenChanges(host::allowListViolation);
+    this.forbiddenChanges = new ForbiddenChanges(host::findRefusedSetting);
     this.events = events;
     this.log = log;
   }

@@ -191,7 +191,10 @@ public final class Assembly {
   }
 
   private PackageContents contents() throws IOException {
-    return new PackageContents().add("", root).folder("etc/handoff", 0755);
+    return new PackageContents()
+        .add("", root)
+        .folder("etc/handoff", 0755)
+        .folder("etc/handoff/secrets", 0700);
   }
 
   private void write(PackageBuild kind, PackageContents contents, Path folder) throws IOException {

@@ -3,9 +3,11 @@ package dev.handoff.beacon.check;
 import dev.handoff.events.spec.Monitor;
 import dev.handoff.events.spec.Probe;
 import dev.handoff.events.spec.ServiceType;
+import dev.handoff.events.text.Secrets;
 import java.lang.reflect.RecordComponent;
 import java.time.Duration;
 import java.util.Collection;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.StringJoiner;
@@ -47,7 +49,7 @@ final class CheckText {
         formatComponentValue(record, component).ifPresent(joiner::add);
       }
     }
-    String text = joiner.toString().replaceAll("\\p{Cntrl}", "?");
+    String text = Secrets.mask(joiner.toString()).replaceAll("\\p{Cntrl}", "?");
     return text.length() <= MAX_LENGTH ? text : text.substring(0, MAX_LENGTH - 1) + "…";
   }
 
@@ -64,8 +66,10 @@ final class CheckText {
       case Integer number -> Optional.of(number.toString());
       case Duration _ -> Optional.empty();
       case Collection<?> none when none.isEmpty() -> Optional.empty();
-      case Collection<?> many ->
-          Optional.of(String.join(" ", many.stream().map(CheckText::formatListElement).toList()));
+      case Collection<?> many -> {
+        List<String> words = many.stream().map(CheckText::formatListElement).toList();
+        yield Optional.of(String.join(" ", Secrets.maskCommand(words)));
+      }
       default -> Optional.empty();
     };
   }

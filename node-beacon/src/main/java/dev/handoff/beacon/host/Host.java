@@ -21,6 +21,9 @@ import dev.handoff.beacon.host.monitor.MonitorRun;
 import dev.handoff.beacon.host.monitor.OwnAddress;
 import dev.handoff.beacon.host.monitor.ProbeRun;
 import dev.handoff.beacon.host.ocf.OcfDriver;
+import dev.handoff.beacon.host.secret.KnownSecrets;
+import dev.handoff.beacon.host.secret.Masking;
+import dev.handoff.beacon.host.secret.SecretFiles;
 import dev.handoff.beacon.host.state.StateDirectory;
 import dev.handoff.beacon.host.systemd.ClusterUnits;
 import dev.handoff.beacon.host.systemd.SystemdDriver;
@@ -53,7 +56,8 @@ import org.slf4j.Logger;
 
 /**
  * Executes the loop's actions on this machine. Each task runs on its own thread and reports its
- * result as an event. Never blocks the loop's thread.
+ * result as an event. Never blocks the loop's thread. The secrets in every text about a service, a
+ * check or a probe are masked before it leaves this class.
  */
 public final class Host {
 
@@ -64,6 +68,7 @@ public final class Host {
   private final Consumer<Throwable> faults;
   private final Map<Long, Task> tasks = new ConcurrentHashMap<>();
   private final AllowedCommands commands;
+  private final SecretFiles secretFiles;
   private final BackupChecks backupChecks;
   private final SupervisedDriver supervisedDriver;
   private final CommandDriver commandDriver;
@@ -86,12 +91,23 @@ public final class Host {
       BeaconConfig config,
       Consumer<Event> events,
       Consumer<Throwable> faults) {
+    this(state, config, SecretFiles.SYSTEM, events, faults);
+  }
+
+  Host(
+      StateDirectory state,
+      BeaconConfig config,
+      SecretFiles secretFiles,
+      Consumer<Event> events,
+      Consumer<Throwable> faults) {
+    this.secretFiles = secretFiles;
     this.state = state;
     this.events = events;
     this.faults = faults;
     this.commands = new AllowedCommands(config.allowed());
     this.backupChecks = new BackupChecks(commands);
-    this.supervisedDriver = new SupervisedDriver(state, commands, this::onProcessExited);
+    this.supervisedDriver =
+        new SupervisedDriver(state, commands, secretFiles, this::onProcessExited);
     this.commandDriver = new CommandDriver(state, commands);
     this.systemd =
         new SystemdDriver(
@@ -100,7 +116,7 @@ public final class Host {
             state.unitAliases(),
             this::onServiceDown,
             this::onServiceRestarted);
-    this.ocf = new OcfDriver(state, config.allowed());
+    this.ocf = new OcfDriver(state, config.allowed(), secretFiles);
     this.localIps =
         new LocalIps(config.node(), config.networkInterface(), Transports.localAddresses(config));
     this.addressDriver =
@@ -148,7 +164,10 @@ public final class Host {
     ServiceDriver driver = driverFor(service);
     List<Advice> advice = new ArrayList<>(driver.checkSetup(service, task));
     BackupChecks.findBootWarning(service, driver, task).map(Advice::warning).ifPresent(advice::add);
-    return advice;
+    Masking masking = maskingFor(service);
+    return advice.stream()
+        .map(each -> new Advice(each.fatal(), masking.mask(each.text())))
+        .toList();
   }
 
   /** Signals that the beacon is about to stop its services and exit. */
@@ -174,16 +193,21 @@ public final class Host {
   public @Nullable String refusalReason(Service service) {
     String refusalReason =
         driverFor(service).findRefusal(service).map(Refusal::reason).orElse(null);
-    return refusalReason != null || service.backupCheck().isEmpty()
-        ? refusalReason
-        : commands.refusalReason(service.backupCheck(), null);
+    if (refusalReason == null && !service.backupCheck().isEmpty()) {
+      refusalReason = commands.refusalReason(service.backupCheck(), null);
+    }
+    return maskingFor(service).maskIfPresent(refusalReason);
   }
 
   /**
-   * Returns why the allow list forbids starting the service, or null if the allow list permits it.
+   * Returns why the allow list or an unusable secret file keeps the service from starting, or null
+   * if neither does.
    */
-  public @Nullable String allowListViolation(Service service) {
-    return driverFor(service).allowListViolation(service);
+  public @Nullable String findRefusedSetting(Service service) {
+    return driverFor(service)
+        .findRefusedSetting(service)
+        .map(maskingFor(service)::mask)
+        .orElse(null);
   }
 
   /**
@@ -201,8 +225,9 @@ public final class Host {
   public void inspect(Action.Inspect action) {
     startTask(
         action.task(),
-        task -> new Event.Inspected(action.task(), inspectService(action, task)),
-        fault -> new Event.Inspected(action.task(), new InspectionResult.Unclear(fault)));
+        task -> inspectService(action, task),
+        InspectionResult.Unclear::new,
+        result -> new Event.Inspected(action.task(), maskingFor(action.service()).mask(result)));
   }
 
   private InspectionResult inspectService(Action.Inspect action, Task task)
@@ -263,9 +288,10 @@ public final class Host {
         action.task(),
         task -> {
           task.onLaunch(pid -> state.recordStartCommandPid(service.name(), pid));
-          return new Event.StartEnded(action.task(), driverFor(service).start(service, task));
+          return driverFor(service).start(service, task);
         },
-        fault -> new Event.StartEnded(action.task(), new TaskResult.Unknown(fault)));
+        TaskResult.Unknown::new,
+        result -> new Event.StartEnded(action.task(), maskingFor(service).mask(result)));
   }
 
   public void stop(Action.Stop action) {
@@ -281,9 +307,10 @@ public final class Host {
           if (result instanceof TaskResult.Ok && hasStartCommand(service)) {
             state.clearStartCommandPid(service.name());
           }
-          return new Event.StopEnded(action.task(), result);
+          return result;
         },
-        fault -> new Event.StopEnded(action.task(), new TaskResult.Unknown(fault)));
+        TaskResult.Unknown::new,
+        result -> new Event.StopEnded(action.task(), maskingFor(service).mask(result)));
   }
 
   private static boolean hasStartCommand(Service service) {
@@ -313,15 +340,30 @@ public final class Host {
   public void monitor(Action.RunMonitor action) {
     startTask(
         action.task(),
-        task -> new Event.Monitored(action.task(), runMonitor(action, task)),
-        fault -> new Event.Monitored(action.task(), new TaskResult.Unknown(fault)));
+        task -> runMonitor(action, task),
+        TaskResult.Unknown::new,
+        result -> new Event.Monitored(action.task(), maskingFor(action).mask(result)));
   }
 
   public void probe(Action.RunProbe action) {
+    Masking masking = new Masking(() -> KnownSecrets.of(action.probe()));
     startTask(
         action.task(),
-        task -> new Event.Probed(action.task(), runProbe(action.probe(), task)),
-        fault -> new Event.Probed(action.task(), new Measurement.Unknown(fault)));
+        task -> runProbe(action.probe(), task),
+        Measurement.Unknown::new,
+        result -> new Event.Probed(action.task(), masking.mask(result)));
+  }
+
+  private Masking maskingFor(Service service) {
+    return new Masking(() -> KnownSecrets.of(service, secretFiles));
+  }
+
+  private Masking maskingFor(Action.RunMonitor action) {
+    return switch (action.target()) {
+      case MonitorTarget.LocalService(Service service) -> maskingFor(service);
+      case MonitorTarget.BackupCheck(Service service) -> maskingFor(service);
+      case MonitorTarget.Outside _ -> new Masking(() -> KnownSecrets.of(action.monitor().check()));
+    };
   }
 
   /** Kills a task. Does nothing if it has finished. */
@@ -396,6 +438,17 @@ public final class Host {
     return refusalReason == null
         ? probes.run(probe, task)
         : new Measurement.Unknown("cannot be run: " + refusalReason);
+  }
+
+  /**
+   * Runs work in the background, and reports its result.
+   *
+   * @param onError returns the result that stands for an internal error
+   * @param toEvent returns the event for either result, with its secrets masked
+   */
+  private <R> void startTask(
+      long taskNumber, Task.Work<R> work, Function<String, R> onError, Function<R, Event> toEvent) {
+    startTask(taskNumber, task -> toEvent.apply(work.run(task)), onError.andThen(toEvent));
   }
 
   private void startTask(long taskNumber, Task.Work<Event> work, Function<String, Event> onError) {

@@ -1,5 +1,6 @@
 package dev.handoff.beacon.log;
 
+import dev.handoff.events.text.Secrets;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,7 +21,8 @@ import org.slf4j.spi.SLF4JServiceProvider;
 /**
  * The beacon's log on standard error: its own messages from level INFO, and those of libraries from
  * level WARN. For the journal each line starts with its priority, such as {@code <4>}; see
- * sd-daemon(3). Elsewhere it starts with the time and the level.
+ * sd-daemon(3). Elsewhere it starts with the time and the level. The recognised forms of secrets
+ * are masked, because an exception may quote a URL or a command.
  *
  * <p>SLF4J's own bindings do not fit. {@code slf4j-simple} cannot write priorities, and {@code
  * java.util.logging} removes its handlers on SIGTERM, while the beacon still stops its services.
@@ -73,7 +75,7 @@ public final class BeaconLog implements SLF4JServiceProvider {
     System.err.print(
         prefixEachLine(
             STDERR_IS_JOURNAL ? journalPriorityPrefix(level) : Instant.now() + " " + level + " ",
-            message));
+            Secrets.mask(message)));
   }
 
   /**

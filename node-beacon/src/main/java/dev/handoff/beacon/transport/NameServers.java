@@ -1,9 +1,9 @@
 package dev.handoff.beacon.transport;
 
 import dev.handoff.beacon.threads.Background;
+import dev.handoff.config.TextFiles;
 import java.io.IOException;
 import java.net.InetAddress;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -35,7 +35,7 @@ public final class NameServers {
     List<InetAddress> servers = new ArrayList<>();
     for (Path file : RESOLV_CONF_FILES) {
       if (Files.isReadable(file)) {
-        for (String line : Files.readAllLines(file, StandardCharsets.ISO_8859_1)) {
+        for (String line : TextFiles.read(file).lines().toList()) {
           String[] words = line.strip().split("\\s+", -1);
           if (words.length > 1 && words[0].equals("nameserver")) {
             addIfValidAddress(words[1], servers);

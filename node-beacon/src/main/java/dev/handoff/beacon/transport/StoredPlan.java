@@ -6,6 +6,7 @@ import dev.handoff.events.Plan;
 import dev.handoff.events.json.Json;
 import dev.handoff.events.json.MalformedMessageException;
 import dev.handoff.events.text.PlainText;
+import dev.handoff.events.text.Secrets;
 import java.util.List;
 
 /**
@@ -67,6 +68,6 @@ public record StoredPlan(String json) {
   }
 
   private static Event createPlanRefusedEvent(String version, String reason) {
-    return new Event.PlanRefused(version, PlainText.line(reason, MAX_REASON_LENGTH));
+    return new Event.PlanRefused(version, PlainText.line(Secrets.mask(reason), MAX_REASON_LENGTH));
   }
 }

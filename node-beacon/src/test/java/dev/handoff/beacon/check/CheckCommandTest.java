@@ -67,6 +67,15 @@ class CheckCommandTest {
   }
 
   @Test
+  void masksASecretBeforeItShortensADescription() {
+    String url = "http://me:" + "hunter2".repeat(10) + "@host/";
+
+    assertEquals(
+        "http http://me:(hidden)@host/",
+        CheckText.of(Monitor.Check.Http.ofUrl(url), new ServiceType.External()));
+  }
+
+  @Test
   void namesTheServicesThatTheMachineWouldNotStart() throws Exception {
     keep(Plans.of("1", Plans.process("web", List.of("/bin/sleep", "1000"))));
     BeaconConfig strict = config(folder, Allowed.NOTHING);

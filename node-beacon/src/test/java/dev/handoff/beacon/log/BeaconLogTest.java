@@ -30,7 +30,7 @@ class BeaconLogTest {
             "<6>began",
             "<4>library: is slow: java.io.IOException: timed out",
             "<3>broke",
-            "<3>java.io.IOException: why",
+            "<3>java.io.IOException: GET http://me:(hidden)@host/",
             "<3>\tat .*"),
         logged(stream, variable));
   }
@@ -64,7 +64,7 @@ class BeaconLogTest {
       own.info("began");
       LoggerFactory.getLogger("library").info("is talkative");
       LoggerFactory.getLogger("library").warn("is {}", "slow", new IOException("timed out"));
-      own.error("broke", new IOException("why"));
+      own.error("broke", new IOException("GET http://me:hunter2@host/"));
     }
   }
 }

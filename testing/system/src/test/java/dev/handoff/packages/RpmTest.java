@@ -31,6 +31,7 @@ class RpmTest {
 
     assertEquals("100755", files.get("./usr/bin/handoff-beacon"));
     assertEquals("40755", files.get("./etc/handoff"));
+    assertEquals("40700", files.get("./etc/handoff/secrets"));
     assertEquals("40700", files.get("./var/lib/handoff"));
     assertEquals("100755", files.get(HOME + "runtime/bin/java"));
     assertEquals("100755", files.get(HOME + "runtime/lib/jspawnhelper"));

@@ -10,6 +10,7 @@ import dev.handoff.events.spec.Probe;
 import dev.handoff.events.spec.Resource;
 import dev.handoff.events.spec.Service;
 import dev.handoff.events.spec.ServiceType;
+import dev.handoff.events.text.Secrets;
 import java.io.File;
 import java.net.URI;
 import java.nio.file.Files;
@@ -33,10 +34,14 @@ import java.util.regex.Pattern;
  *   <li>Probes of other machines go to the node's {@link Gateways gateway}.
  *   <li>The {@link DemoServer} replaces all systemd units, OCF agents and custom commands. It also
  *       replaces programs that are not installed, and some external services.
+ *   <li>A variable that refers to a secret file gets a placeholder, because only real nodes have
+ *       such files.
  *   <li>An idle process stands in for an address on a network interface.
  * </ul>
  */
 public final class LabPlans {
+
+  private static final String SECRET_PLACEHOLDER = "lab-placeholder";
 
   private final NodePorts ports;
   private final List<String> demoServerCommand;
@@ -187,6 +192,15 @@ public final class LabPlans {
           lines.add("A lab process simulates " + service.name() + " on the interface of a node.");
         } else if (isSimulated(service) && !isDemoServer(service)) {
           lines.add("A demo web server replaces " + service.name() + " on each node.");
+        } else if (!isSimulated(service) && service.kind() instanceof ServiceType.Supervised real) {
+          new TreeMap<>(real.environment())
+              .forEach((name, value) -> {
+                if (Secrets.refersToFile(name, value)) {
+                  lines.add(
+                      "%s gets %s=%s; its secret file is not read."
+                          .formatted(service.name(), name, SECRET_PLACEHOLDER));
+                }
+              });
         }
       }
     }
@@ -242,7 +256,13 @@ public final class LabPlans {
     environment.put(DemoServer.LAB_PID_ENV, Long.toString(ProcessHandle.current().pid()));
     if (service.kind() instanceof ServiceType.Supervised real
         && isInstalled(real.command().getFirst())) {
-      real.environment().forEach((k, v) -> environment.put(k, replacePort(v, specPort, labPort)));
+      real.environment()
+          .forEach((name, value) ->
+              environment.put(
+                  name,
+                  Secrets.refersToFile(name, value)
+                      ? SECRET_PLACEHOLDER
+                      : replacePort(value, specPort, labPort)));
       return new ServiceType.Supervised(
           real.command().stream().map(word -> replacePort(word, specPort, labPort)).toList(),
           environment,

@@ -82,6 +82,21 @@ final class LabPlansTest {
   }
 
   @Test
+  void aSecretFileIsReplacedByAPlaceholder() {
+    String service =
+        "{type: process, command: [/bin/sh], environment: {DB: /etc/handoff/secrets/db}}";
+
+    ServiceType kind = fitted(service, "node-a").kind();
+
+    assertEquals(
+        "lab-placeholder",
+        assertInstanceOf(ServiceType.Supervised.class, kind).environment().get("DB"));
+    assertEquals(
+        List.of("httpd gets DB=lab-placeholder; its secret file is not read."),
+        LabPlans.describeSubstitutions(spec(service)));
+  }
+
+  @Test
   void loopbackMonitorsUseTheNodePort() {
     Service fitted =
         fitted(

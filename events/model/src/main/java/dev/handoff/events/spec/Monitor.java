@@ -1,5 +1,6 @@
 package dev.handoff.events.spec;
 
+import dev.handoff.events.text.Secrets;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -84,12 +85,13 @@ public record Monitor(
 
     /**
      * Returns the URL, endpoint or socket that the check connects to, or null if the check
-     * specifies none. Credentials and the query are removed from a URL, so that the result is safe
-     * to include in an alert.
+     * specifies none. The result is safe to include in an alert: a URL's secrets are masked, and
+     * its login and query, which may hold a secret in any form, are removed.
      */
     default @Nullable String target() {
       return switch (this) {
-        case Http http -> http.url().replaceFirst("[?#].*", "").replaceFirst("//[^/]*@", "//");
+        case Http http ->
+            Secrets.mask(http.url().replaceFirst("[?#].*", "").replaceFirst("//[^/]*@", "//"));
         case Tcp tcp -> tcp.host() + ":" + tcp.port();
         case Udp udp -> udp.host() + ":" + udp.port();
         case Dns dns -> dns.host() + ":" + dns.port();

@@ -1,6 +1,7 @@
 package dev.handoff.events.text;
 
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
@@ -11,8 +12,8 @@ import java.util.stream.Stream;
 
 /**
  * The one definition of a secret, for the checks of a spec, the imports, the preview and the
- * beacon. It recognises a secret by the name or the option before it, and so cannot find a bare
- * password.
+ * beacon. It recognises a secret by the name or the option before it, and so finds a bare password
+ * only if the caller knows it.
  */
 public final class Secrets {
 
@@ -50,7 +51,7 @@ public final class Secrets {
   /** Matches the start of a value that is no secret: a path, a flag, a placeholder or nothing. */
   private static final Pattern HARMLESS_VALUE =
       Pattern.compile(
-          "['\"]?((~|\\.\\.?)?/|((?i:true|false|yes|no|on|off)|FILL-IN|%s)?['\"]?$)"
+          "['\"]?((~|\\.\\.?)?/|((?i:true|false|yes|no|on|off)|FILL-IN|VALUE|%s)?['\"]?$)"
               .formatted(Pattern.quote(MASK)));
 
   /** Matches the start of a value that a shell takes from a variable or a command. */
@@ -88,6 +89,12 @@ public final class Secrets {
           .map(before -> Pattern.compile(before + VALUE))
           .toList();
 
+  /** Matches the characters at which the quotation of a program's output may split a secret. */
+  private static final Pattern CONTROL_CHARACTERS = Pattern.compile("\\p{Cntrl}++");
+
+  /** The least length of a known secret. A shorter one would match exit codes and common words. */
+  private static final int MIN_KNOWN_LENGTH = 4;
+
   /** A secret's place in a text. */
   private record Match(int start, int end, Verdict verdict) {}
 
@@ -101,10 +108,11 @@ public final class Secrets {
 
   /**
    * Returns whether a parameter or variable stands for the content of a file in {@link #FOLDER}. A
-   * name that ends in "file" or "path", such as {@code PGPASSFILE}, stands for the path itself.
+   * name that ends in "file" or "path", such as {@code PGPASSFILE}, stands for the path itself, and
+   * so does a folder's path that ends in a slash.
    */
   public static boolean refersToFile(String name, String value) {
-    return value.startsWith(FOLDER) && !PATH_NAME.matcher(name).find();
+    return value.startsWith(FOLDER) && !value.endsWith("/") && !PATH_NAME.matcher(name).find();
   }
 
   /** Returns whether a parameter, variable or attribute holds a secret, by its name or its form. */
@@ -129,6 +137,21 @@ public final class Secrets {
     return replace(text, MASK);
   }
 
+  /**
+   * Returns the text with {@link #MASK} in the place of each recognised secret, and of each line of
+   * a known secret, wherever it stands.
+   */
+  public static String mask(String text, Collection<String> knownSecrets) {
+    List<Match> matches = findMatches(text);
+    knownSecrets.stream()
+        .flatMap(CONTROL_CHARACTERS::splitAsStream)
+        .map(String::strip)
+        .filter(line -> line.length() >= MIN_KNOWN_LENGTH)
+        .forEach(line -> addOccurrences(text, line, matches));
+    matches.sort(Comparator.comparingInt(Match::start));
+    return replaceMatches(text, matches, MASK);
+  }
+
   /** Returns the text with the replacement in the place of each secret. */
   public static String replace(String text, String replacement) {
     return replaceMatches(text, findMatches(text), replacement);
@@ -148,6 +171,35 @@ public final class Secrets {
     return IntStream.range(0, command.size())
         .mapToObj(i -> replaceMatches(command.get(i), matches.get(i), MASK))
         .toList();
+  }
+
+  /** Returns the secrets that {@link #mask(String)} would hide, without a shell's quotes. */
+  public static List<String> findInText(String text) {
+    return findMatches(text).stream()
+        .map(match -> text.substring(match.start(), match.end()).replaceAll("^['\"]|['\"]$", ""))
+        .toList();
+  }
+
+  /** Returns the secrets that {@link #maskSetting} would hide. */
+  public static List<String> findInSetting(String name, String value) {
+    Stream<String> whole =
+        judgeByName(name, value) == Verdict.NONE ? Stream.empty() : Stream.of(value);
+    return Stream.concat(whole, findInText(value).stream()).toList();
+  }
+
+  /**
+   * Returns the secrets that {@link #maskCommand} would hide. An argument may be a shell's command
+   * line, so each secret is returned both to the end of its word and to the end of its argument.
+   */
+  public static List<String> findInCommand(List<String> command) {
+    List<String> secrets = new ArrayList<>(findInText(String.join(" ", command)));
+    List<List<Match>> matches = findMatchesByWord(command);
+    for (int i = 0; i < command.size(); i++) {
+      for (Match match : matches.get(i)) {
+        secrets.add(command.get(i).substring(Math.max(0, match.start())));
+      }
+    }
+    return secrets.stream().distinct().toList();
   }
 
   private static Verdict judgeByName(String name, String value) {
@@ -221,6 +273,12 @@ public final class Secrets {
         .results()
         .filter(found -> isLiteral(found.group(1)))
         .forEach(found -> matches.add(new Match(found.start(1), found.end(1), verdict)));
+  }
+
+  private static void addOccurrences(String text, String secret, List<Match> matches) {
+    for (int at = text.indexOf(secret); at >= 0; at = text.indexOf(secret, at + 1)) {
+      matches.add(new Match(at, at + secret.length(), Verdict.PASSWORD));
+    }
   }
 
   /** Returns whether a word of a shell could be the secret itself. */

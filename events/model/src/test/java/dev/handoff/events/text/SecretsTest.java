@@ -56,6 +56,7 @@ class SecretsTest {
         "ALLOW_EMPTY_PASSWORD=yes password= x",
         "Access denied for user 'me' (using password: YES)",
         "unexpected token: brace",
+        "add test_passwd=VALUE to 'parameters'",
       })
   void leavesOtherTextAlone(String text) {
     assertEquals(text, Secrets.mask(text));
@@ -83,6 +84,23 @@ class SecretsTest {
   }
 
   @Test
+  void masksEachLineOfAKnownSecretEvenWhereItOverlapsAForm() {
+    List<String> known = List.of("two words", "{\n  line2\n}", "pass", "1");
+
+    assertEquals(
+        "exited with 1: token=(hidden), { (hidden) }, (hidden)word=(hidden)",
+        Secrets.mask("exited with 1: token=two words, { line2 }, password=other", known));
+  }
+
+  @Test
+  void findsTheSecretsThemselves() {
+    assertEquals(List.of("a b"), Secrets.findInText("check --password='a b' now"));
+    assertEquals(List.of("a b"), Secrets.findInSetting("db_pwd", "a b"));
+    assertEquals(List.of("a1"), Secrets.findInSetting("URL", "db://app:a1@host"));
+    assertEquals(List.of("a", "a b"), Secrets.findInCommand(List.of("redis-cli", "-a", "a b")));
+  }
+
+  @Test
   void masksTheWholeArgumentOfACommandThatNoShellReads() {
     List<String> command =
         List.of("redis-cli", "-a", "two words", "--password=$e cret", "--user=me", "ping");
@@ -101,6 +119,7 @@ class SecretsTest {
     "PGPASSFILE, /etc/handoff/secrets/db, false",
     "key_path, /etc/handoff/secrets/db, false",
     "test_passwd, /etc/app/db, false",
+    "SECRETS_DIR, /etc/handoff/secrets/, false",
   })
   void aPathInTheFolderRefersToItsContent(String name, String value, boolean refers) {
     assertEquals(refers, Secrets.refersToFile(name, value));

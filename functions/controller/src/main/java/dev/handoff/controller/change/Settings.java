@@ -101,7 +101,8 @@ final class Settings {
 
   private void put(String key, Object content, String text) {
     if (!content.equals(Value.NONE.content())) {
-      values.put(key, new Value(content, PlainText.line(text, MAX_TEXT_LENGTH), false));
+      String shown = PlainText.line(Secrets.mask(text), MAX_TEXT_LENGTH);
+      values.put(key, new Value(content, shown, false));
     }
   }
 

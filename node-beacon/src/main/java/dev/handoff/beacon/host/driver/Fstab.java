@@ -1,8 +1,7 @@
 package dev.handoff.beacon.host.driver;
 
+import dev.handoff.config.TextFiles;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.List;
@@ -63,8 +62,7 @@ public final class Fstab {
 
   private List<Line> readLines() {
     try {
-      // Decode leniently, because a comment in another encoding must not hide the other lines.
-      return new String(Files.readAllBytes(root.resolve("etc/fstab")), StandardCharsets.UTF_8)
+      return TextFiles.read(root.resolve("etc/fstab"))
           .lines()
           .map(line -> line.strip().split("\\s+", -1))
           .filter(fields -> fields.length >= 2 && !fields[0].startsWith("#"))

@@ -94,10 +94,25 @@ public interface ServiceDriver {
    * nothing else is known to prevent the start.
    */
   default Optional<Refusal> findRefusal(Service service) {
-    String violation = allowListViolation(service);
-    return violation != null
-        ? Optional.of(new Refusal.Forbidden(violation))
-        : findProgramRefusals(service).min(comparing(Refusal.MissingProgram.class::isInstance));
+    return findRefusedSetting(service)
+        .<Refusal>map(Refusal.Forbidden::new)
+        .or(() ->
+            findProgramRefusals(service).min(comparing(Refusal.MissingProgram.class::isInstance)));
+  }
+
+  /**
+   * Returns why this machine refuses the service's definition even if its programs are installed:
+   * the allow list forbids it, or a secret file cannot be used. The allow list is asked first, so
+   * that a spec learns nothing about a file that it may not use.
+   */
+  default Optional<String> findRefusedSetting(Service service) {
+    return Optional.ofNullable(allowListViolation(service))
+        .or(() -> findSecretFileProblem(service));
+  }
+
+  /** Returns why one of the service's secret files cannot be used, or empty if all can. */
+  default Optional<String> findSecretFileProblem(Service service) {
+    return Optional.empty();
   }
 
   /** Returns the refusal of each program of the service that is missing or unsafe. */

@@ -10,15 +10,22 @@ import dev.handoff.beacon.host.exec.Refusal;
 import dev.handoff.beacon.host.exec.ServiceLog;
 import dev.handoff.beacon.host.exec.SupervisedPid;
 import dev.handoff.beacon.host.exec.Task;
+import dev.handoff.beacon.host.secret.KnownSecrets;
+import dev.handoff.beacon.host.secret.SecretFiles;
 import dev.handoff.beacon.host.state.StateDirectory;
 import dev.handoff.beacon.loop.message.InspectionResult;
 import dev.handoff.beacon.loop.message.TaskResult;
 import dev.handoff.beacon.threads.Background;
 import dev.handoff.events.spec.Service;
 import dev.handoff.events.spec.ServiceType;
+import dev.handoff.events.text.Secrets;
 import java.io.File;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -70,15 +77,32 @@ public final class SupervisedDriver implements ServiceDriver {
 
   private final StateDirectory state;
   private final AllowedCommands commands;
+  private final SecretFiles secretFiles;
   private final ExitListener exitListener;
 
-  /** Listener for process exits. */
+  /** Listener for process exits. The secrets in the detail are masked. */
   public interface ExitListener {
     void onExit(long taskNumber, String detail);
   }
 
+  /**
+   * What is needed to quote the output of one run. An earlier run's output is not quoted, because
+   * it may hold a password that has been rotated since.
+   *
+   * @param logOffset the position in the service's log at which the run's output begins
+   * @param secrets the contents that the secret files had at the start
+   */
+  private record Run(long logOffset, List<String> secrets) {
+    /** A run that a previous beacon started. */
+    static final Run ADOPTED = new Run(0, List.of());
+  }
+
   public SupervisedDriver(
-      StateDirectory state, AllowedCommands commands, ExitListener exitListener) {
+      StateDirectory state,
+      AllowedCommands commands,
+      SecretFiles secretFiles,
+      ExitListener exitListener) {
+    this.secretFiles = secretFiles;
     this.state = state;
     this.commands = commands;
     this.exitListener = exitListener;
@@ -139,11 +163,15 @@ public final class SupervisedDriver implements ServiceDriver {
   private void startAndSuperviseProcess(
       Service service, Task task, CompletableFuture<TaskResult> startResult) {
     try {
-      Process process =
-          createProcessBuilder(
-                  (ServiceType.Supervised) service.kind(), state.processMark(service.name()))
-              .redirectOutput(ServiceLog.redirectTo(state.logFile(service.name())))
-              .start();
+      ServiceType.Supervised kind = (ServiceType.Supervised) service.kind();
+      Map<String, String> environment = secretFiles.resolve(kind.environment());
+      Path log = state.logFile(service.name());
+      ProcessBuilder builder =
+          createProcessBuilder(kind, environment, state.processMark(service.name()))
+              .redirectOutput(ServiceLog.redirectTo(log));
+      Run run =
+          new Run(log.toFile().length(), KnownSecrets.givenTo(kind.environment(), environment));
+      Process process = builder.start();
       state.recordServicePid(service.name(), SupervisedPid.of(process.pid()));
       long waitMillis =
           Math.min(DAEMONIZE_WINDOW.toMillis(), service.startTimeout().toMillis() / 2);
@@ -154,7 +182,7 @@ public final class SupervisedDriver implements ServiceDriver {
         return;
       }
       startResult.complete(TaskResult.OK);
-      awaitAndReportChildExit(process, service, task);
+      awaitAndReportChildExit(process, run, service, task);
     } catch (IOException e) {
       startResult.complete(TaskResult.Failed.of(String.valueOf(e.getMessage())));
     } catch (InterruptedException | RuntimeException | LinkageError e) {
@@ -201,12 +229,18 @@ public final class SupervisedDriver implements ServiceDriver {
     return Programs.findRefusal(process.command().getFirst(), process.directory()).stream();
   }
 
+  @Override
+  public Optional<String> findSecretFileProblem(Service service) {
+    return secretFiles.findProblem(((ServiceType.Supervised) service.kind()).environment());
+  }
+
   private static ProcessBuilder createProcessBuilder(
-      ServiceType.Supervised processSpec, ProcessMark mark) throws IOException {
+      ServiceType.Supervised processSpec, Map<String, String> environment, ProcessMark mark)
+      throws IOException {
     ProcessBuilder builder =
         CleanProcess.groupLeaderBuilder(
             mark.wrapCommand(Programs.resolve(processSpec.command(), processSpec.directory())));
-    builder.environment().putAll(processSpec.environment());
+    builder.environment().putAll(environment);
     if (processSpec.directory() != null) {
       builder.directory(new File(processSpec.directory()));
     }
@@ -240,13 +274,13 @@ public final class SupervisedDriver implements ServiceDriver {
     return forked;
   }
 
-  private void awaitAndReportChildExit(Process process, Service service, Task task)
+  private void awaitAndReportChildExit(Process process, Run run, Service service, Task task)
       throws InterruptedException {
     boolean forked = process.waitFor(DAEMONIZE_WINDOW) && detectDaemonization(process, service);
     int code = process.waitFor();
     exitListener.onExit(
         task.number(),
-        forked ? DAEMONIZED_MESSAGE : appendLogTail(ExitStatusText.describe(code), service));
+        forked ? DAEMONIZED_MESSAGE : appendLogTail(ExitStatusText.describe(code), run, service));
   }
 
   private void watchAdoptedProcess(SupervisedPid pid, Service service, Task task) {
@@ -254,14 +288,17 @@ public final class SupervisedDriver implements ServiceDriver {
       while (pid.isAlive()) {
         Thread.sleep(ADOPTED_POLL_INTERVAL);
       }
-      exitListener.onExit(task.number(), appendLogTail("ended", service));
+      exitListener.onExit(task.number(), appendLogTail("ended", Run.ADOPTED, service));
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     }
   }
 
-  private String appendLogTail(String exitDescription, Service service) {
-    String lines = ServiceLog.lastLines(state.logFile(service.name()));
+  private String appendLogTail(String exitDescription, Run run, Service service) {
+    List<String> secrets = new ArrayList<>(run.secrets());
+    secrets.addAll(KnownSecrets.of(service, secretFiles));
+    String lines =
+        Secrets.mask(ServiceLog.lastLines(state.logFile(service.name()), run.logOffset()), secrets);
     return lines.isEmpty() ? exitDescription : exitDescription + ": " + lines;
   }
 }

@@ -5,6 +5,7 @@ import dev.handoff.beacon.host.exec.CommandRun.Result;
 import dev.handoff.events.json.Json;
 import dev.handoff.events.spec.Monitor.Check;
 import dev.handoff.events.spec.ServiceType;
+import dev.handoff.events.text.Secrets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -115,10 +116,12 @@ public final class AllowedCommands {
 
   /**
    * Returns the allow list entry that permits exactly this command line, in a syntax that is valid
-   * in both YAML and HCL.
+   * in both YAML and HCL. Its secrets are masked first, because the quotes would hide their forms.
    */
   private static String formatAllowListEntry(Path program, List<String> arguments) {
-    return Stream.concat(Stream.of(program.toString()), arguments.stream())
+    List<String> command =
+        Stream.concat(Stream.of(program.toString()), arguments.stream()).toList();
+    return Secrets.maskCommand(command).stream()
         .map(Json::write)
         .collect(Collectors.joining(", ", "[", "]"));
   }

@@ -136,6 +136,16 @@ public final class Programs {
             .allMatch(file -> Files.notExists(file) || Files.exists(file));
   }
 
+  /**
+   * Returns how a user other than root can modify a file, and the command that fixes it. Returns
+   * empty if only root can, or if this process does not run as root.
+   *
+   * @throws IOException if a part of the path is missing or cannot be examined
+   */
+  public static Optional<String> findNonRootWriteAccess(Path file) throws IOException {
+    return RUNNING_AS_ROOT ? WriteAccess.findUntrustedAccess(file, 0) : Optional.empty();
+  }
+
   private static Refusal whyNotFound(String program, @Nullable String directory) {
     Path file = expectedPath(program, directory).orElse(null);
     return file != null && Files.isRegularFile(file)
@@ -150,7 +160,8 @@ public final class Programs {
       return Optional.empty();
     }
     try {
-      return findNonRootWriteAccess(program, directoryOrRoot(directory), MAX_INTERPRETER_DEPTH)
+      return findAccessToProgramOrInterpreter(
+              program, directoryOrRoot(directory), MAX_INTERPRETER_DEPTH)
           .map(reason -> new Refusal.Forbidden("root does not run " + program + ": " + reason));
     } catch (NoSuchFileException e) {
       return Optional.of(
@@ -169,20 +180,20 @@ public final class Programs {
    * or empty if only root can. Interpreters are checked because a script owned by root may name an
    * interpreter in a user's home, such as a virtual environment.
    */
-  private static Optional<String> findNonRootWriteAccess(
+  private static Optional<String> findAccessToProgramOrInterpreter(
       Path program, Path directory, int remainingDepth) throws IOException {
     // Report a missing interpreter before the folders on its path. One of them may be a mount
     // point, whose owner and mode no longer matter once the file system is mounted.
     if (Files.notExists(program)) {
       throw new NoSuchFileException(program.toString());
     }
-    Optional<String> found = WriteAccess.findUntrustedAccess(program, 0);
+    Optional<String> found = findNonRootWriteAccess(program);
     if (found.isEmpty() && remainingDepth > 0) {
       for (Path interpreter : readShebangInterpreters(program, directory)) {
         found =
             found.isPresent()
                 ? found
-                : findNonRootWriteAccess(interpreter, directory, remainingDepth - 1);
+                : findAccessToProgramOrInterpreter(interpreter, directory, remainingDepth - 1);
       }
     }
     return found;

@@ -13,8 +13,8 @@ public sealed interface Refusal {
   record MissingProgram(String reason) implements Refusal {}
 
   /**
-   * The allow list forbids the program, it is not executable, or a user other than root may be able
-   * to modify it.
+   * The allow list forbids the program, it is not executable, a user other than root may be able to
+   * modify it, or a secret file that it needs cannot be used.
    */
   record Forbidden(String reason) implements Refusal {}
 }

@@ -2,7 +2,6 @@ package dev.handoff.beacon.host.exec;
 
 import java.io.IOException;
 import java.io.RandomAccessFile;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -55,16 +54,16 @@ public final class ServiceLog {
   }
 
   /**
-   * Returns the last lines of the log joined into one line, or an empty string if the log is empty
-   * or unreadable.
+   * Returns the last lines that follow the given byte offset, joined into one line, or an empty
+   * string if there are none or the log is unreadable.
    */
-  public static String lastLines(Path log) {
-    return Tail.lastLines(readTailAfter(log, 0));
+  public static String lastLines(Path log, long offset) {
+    return Tail.lastLines(readTailAfter(log, offset));
   }
 
   /**
-   * Returns the last 2 KiB of the log that follow the given byte offset, or an empty string if the
-   * log is unreadable.
+   * Returns the whole lines in the last 2 KiB of the log that follow the given byte offset, or an
+   * empty string if the log is unreadable.
    */
   public static String readTailAfter(Path log, long offset) {
     try (RandomAccessFile file = new RandomAccessFile(log.toFile(), "r")) {
@@ -75,7 +74,7 @@ public final class ServiceLog {
       byte[] tail = new byte[Math.clamp(length - from, 0, TAIL_BYTES)];
       file.seek(length - tail.length);
       file.readFully(tail);
-      return new String(tail, StandardCharsets.UTF_8).strip();
+      return Tail.decode(tail, length - from > tail.length);
     } catch (IOException e) {
       return "";
     }

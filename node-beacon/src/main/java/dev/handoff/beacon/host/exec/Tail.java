@@ -14,8 +14,11 @@ final class Tail {
    */
   private static final int MAX_CHARACTERS = 110;
 
+  private static final String LONG_LINE = "(a line that is too long to quote)";
+
   private final int maxBytes;
   private byte[] lastBytes = new byte[0];
+  private boolean isCut;
 
   Tail(int maxBytes) {
     this.maxBytes = maxBytes;
@@ -24,6 +27,7 @@ final class Tail {
   synchronized void add(byte[] bytes, int count) {
     byte[] joined = Arrays.copyOf(lastBytes, lastBytes.length + count);
     System.arraycopy(bytes, 0, joined, lastBytes.length, count);
+    isCut |= joined.length > maxBytes;
     lastBytes =
         joined.length <= maxBytes
             ? joined
@@ -32,7 +36,23 @@ final class Tail {
 
   /** Returns the buffered end of the output as text, without surrounding whitespace. */
   synchronized String text() {
-    return new String(lastBytes, StandardCharsets.UTF_8).strip();
+    return decode(lastBytes, isCut);
+  }
+
+  /**
+   * Returns the end of an output as text, without surrounding whitespace. A line that has lost its
+   * start is left out, because it may begin inside a secret, which could then not be masked.
+   *
+   * @param isCut whether earlier bytes of the output are missing
+   */
+  static String decode(byte[] end, boolean isCut) {
+    String text = new String(end, StandardCharsets.UTF_8);
+    if (!isCut) {
+      return text.strip();
+    }
+    int lineBreak = text.indexOf('\n');
+    String wholeLines = lineBreak < 0 ? "" : text.substring(lineBreak).strip();
+    return wholeLines.isEmpty() ? LONG_LINE : wholeLines;
   }
 
   /** Joins the last lines into one and replaces control characters. */

@@ -1,8 +1,8 @@
 package dev.handoff.beacon.host.monitor;
 
+import dev.handoff.config.TextFiles;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
@@ -32,7 +32,7 @@ import javax.net.ssl.TrustManagerFactory;
  */
 final class PemFiles {
 
-  private static final long MAX_BYTES = 1 << 20;
+  private static final int MAX_BYTES = 1 << 20;
   private static final char[] NO_PASSWORD = {};
 
   private PemFiles() {}
@@ -119,7 +119,7 @@ final class PemFiles {
     }
     try {
       return Pattern.compile("-----BEGIN " + label + "-----([^-]*)-----END")
-          .matcher(Files.readString(path, StandardCharsets.ISO_8859_1))
+          .matcher(TextFiles.read(path, MAX_BYTES))
           .results()
           .map(block -> Base64.getMimeDecoder().decode(block.group(1)))
           .toList();

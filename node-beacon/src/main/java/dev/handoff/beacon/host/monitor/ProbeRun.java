@@ -8,6 +8,7 @@ import dev.handoff.beacon.loop.message.TaskResult;
 import dev.handoff.beacon.threads.Background;
 import dev.handoff.events.spec.Monitor;
 import dev.handoff.events.spec.Probe;
+import dev.handoff.events.text.Secrets;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.InetAddress;
@@ -158,11 +159,19 @@ public final class ProbeRun {
       case Result.Exited r when Probe.Command.publishesExitCode(probe) ->
           new Measurement.Value(r.code() == 0 ? "1" : "0");
       case Result.Exited r when r.code() != 0 -> new Measurement.Unknown(r.describe());
-      case Result.Exited r when ATTRIBUTE_VALUE.matcher(r.lastLines()).matches() ->
-          new Measurement.Value(r.lastLines());
-      case Result.Exited r ->
-          new Measurement.Unknown("one number or word was expected, not: " + r.lastLines());
+      case Result.Exited r -> toValue(r.lastLines());
       case Result.NotRun r -> new Measurement.Unknown("cannot be run: " + r.reason());
     };
+  }
+
+  /**
+   * Returns a command's output as an attribute. Only the recognised forms are masked. A suspected
+   * secret of the command, as in {@code --key zone}, may be part of a value that a rule compares.
+   */
+  private static Measurement toValue(String output) {
+    String value = Secrets.mask(output);
+    return ATTRIBUTE_VALUE.matcher(value).matches()
+        ? new Measurement.Value(value)
+        : new Measurement.Unknown("one number or word was expected, not: " + output);
   }
 }

@@ -36,13 +36,13 @@ public record OcfAgent(String name, Path root) {
   /**
    * Returns the agent's additional environment variables.
    *
+   * @param parameters the service's parameters, with the values that the agent is to receive
    * @param interval the monitor interval, or zero for a one-off monitor or another action
    */
-  Map<String, String> environment(Service service, Duration interval, Duration timeout) {
+  Map<String, String> environment(
+      Service service, Map<String, String> parameters, Duration interval, Duration timeout) {
     Map<String, String> environment = new TreeMap<>();
-    ((ServiceType.Ocf) service.kind())
-        .parameters()
-        .forEach((name, value) -> environment.put(environmentVariableName(name), value));
+    parameters.forEach((name, value) -> environment.put(environmentVariableName(name), value));
     environment.put("OCF_ROOT", root.toString());
     environment.put("OCF_RA_VERSION_MAJOR", "1");
     environment.put("OCF_RA_VERSION_MINOR", "1");

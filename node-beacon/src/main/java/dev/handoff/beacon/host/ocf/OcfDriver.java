@@ -10,12 +10,16 @@ import dev.handoff.beacon.host.exec.Programs;
 import dev.handoff.beacon.host.exec.Reason;
 import dev.handoff.beacon.host.exec.Refusal;
 import dev.handoff.beacon.host.exec.Task;
+import dev.handoff.beacon.host.secret.KnownSecrets;
+import dev.handoff.beacon.host.secret.Masking;
+import dev.handoff.beacon.host.secret.SecretFiles;
 import dev.handoff.beacon.host.state.StateDirectory;
 import dev.handoff.beacon.loop.message.InspectionResult;
 import dev.handoff.beacon.loop.message.TaskResult;
 import dev.handoff.events.spec.Monitor;
 import dev.handoff.events.spec.Service;
 import dev.handoff.events.spec.ServiceType;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,11 +33,15 @@ import org.jspecify.annotations.Nullable;
 /**
  * Manages services with unmodified resource agents, such as those of {@code resource-agents}. Runs
  * only agents that the local {@code beacon.yaml} allows.
+ *
+ * <p>No action runs while one of the service's secret files cannot be used. An agent that cannot
+ * log in may take a running server for failed or for stopped, so its answer would prove nothing.
  */
 public final class OcfDriver implements ServiceDriver {
 
   private final StateDirectory state;
   private final Allowed allowList;
+  private final SecretFiles secretFiles;
 
   /**
    * The names of the services whose start failed because the agent reported "not installed". These
@@ -41,9 +49,10 @@ public final class OcfDriver implements ServiceDriver {
    */
   private final Set<String> notInstalledServices = ConcurrentHashMap.newKeySet();
 
-  public OcfDriver(StateDirectory state, Allowed allowList) {
+  public OcfDriver(StateDirectory state, Allowed allowList, SecretFiles secretFiles) {
     this.state = state;
     this.allowList = allowList;
+    this.secretFiles = secretFiles;
   }
 
   /**
@@ -93,12 +102,12 @@ public final class OcfDriver implements ServiceDriver {
   public List<Advice> checkSetup(Service service, Task task) throws InterruptedException {
     OcfAgent agent = OcfAgent.of(service, allowList.agentRoot());
     Map<String, String> environment =
-        agent.environment(service, Duration.ZERO, service.startTimeout());
+        agent.environment(service, parametersOf(service), Duration.ZERO, service.startTimeout());
     if (!(CommandRun.query(agent.commandFor("meta-data"), environment, task)
         instanceof Result.Exited metadata)) {
       return List.of(Advice.failure("there is no agent " + agent.programPath() + ": install it"));
     }
-    Set<String> specParameters = ((ServiceType.Ocf) service.kind()).parameters().keySet();
+    Set<String> specParameters = parametersOf(service).keySet();
     List<Advice> advice =
         new ArrayList<>(OcfParameters.checkAgainstMetadata(metadata.output(), specParameters));
     AgentResult validation =
@@ -122,18 +131,11 @@ public final class OcfDriver implements ServiceDriver {
 
   @Override
   public TaskResult start(Service service, Task task) throws InterruptedException {
-    OcfAgent agent = OcfAgent.of(service, allowList.agentRoot());
-    Optional<Refusal> refusal = findRefusal(service);
-    if (refusal.isPresent()) {
-      return TaskResult.Failed.of(refusal.get().reason());
-    }
-    Map<String, String> environment =
-        agent.environment(service, Duration.ZERO, service.startTimeout());
+    Launcher logged =
+        (command, environment) ->
+            CommandRun.runLogged(command, environment, state.logFile(service.name()), task);
     AgentResult agentResult =
-        toAgentResult(
-            agent,
-            CommandRun.runLogged(
-                agent.commandFor("start"), environment, state.logFile(service.name()), task));
+        launchAgent(service, "start", Duration.ZERO, service.startTimeout(), logged);
     if (agentResult.exit() == OcfExit.NOT_INSTALLED) {
       notInstalledServices.add(service.name());
     }
@@ -190,14 +192,43 @@ public final class OcfDriver implements ServiceDriver {
   private AgentResult runAgentAction(
       Service service, String action, Duration interval, Duration timeout, Task task)
       throws InterruptedException {
-    OcfAgent agent = OcfAgent.of(service, allowList.agentRoot());
+    Launcher captured = (command, environment) -> CommandRun.run(command, environment, task);
+    return launchAgent(service, action, interval, timeout, captured);
+  }
+
+  /** A way to run the agent's program, which decides where its output goes. */
+  private interface Launcher {
+    Result run(List<String> command, Map<String, String> environment) throws InterruptedException;
+  }
+
+  private AgentResult launchAgent(
+      Service service, String action, Duration interval, Duration timeout, Launcher launcher)
+      throws InterruptedException {
     Optional<Refusal> refusal = findRefusal(service);
-    return refusal.isEmpty()
-        ? toAgentResult(
-            agent,
-            CommandRun.run(
-                agent.commandFor(action), agent.environment(service, interval, timeout), task))
-        : new AgentResult(null, refusal.get().reason());
+    if (refusal.isPresent()) {
+      return new AgentResult(null, refusal.get().reason());
+    }
+    Map<String, String> parameters;
+    try {
+      parameters = secretFiles.resolve(parametersOf(service));
+    } catch (IOException e) {
+      return new AgentResult(null, String.valueOf(e.getMessage()));
+    }
+    OcfAgent agent = OcfAgent.of(service, allowList.agentRoot());
+    Result result =
+        launcher.run(
+            agent.commandFor(action), agent.environment(service, parameters, interval, timeout));
+    return toAgentResult(
+        agent, result, new Masking(() -> KnownSecrets.givenTo(parametersOf(service), parameters)));
+  }
+
+  private static Map<String, String> parametersOf(Service service) {
+    return ((ServiceType.Ocf) service.kind()).parameters();
+  }
+
+  @Override
+  public Optional<String> findSecretFileProblem(Service service) {
+    return secretFiles.findProblem(parametersOf(service));
   }
 
   /**
@@ -227,14 +258,14 @@ public final class OcfDriver implements ServiceDriver {
     return null;
   }
 
-  private static AgentResult toAgentResult(OcfAgent agent, Result result) {
+  private static AgentResult toAgentResult(OcfAgent agent, Result result, Masking masking) {
     return switch (result) {
       case Result.NotRun r -> new AgentResult(null, agent.name() + " cannot be run: " + r.reason());
       case Result.Exited r when r.code() > 128 && OcfExit.of(r.code()) == OcfExit.GENERIC ->
-          new AgentResult(OcfExit.GENERIC, agent.name() + " was " + r.describe());
+          new AgentResult(OcfExit.GENERIC, agent.name() + " was " + masking.mask(r.describe()));
       case Result.Exited r -> {
         OcfExit exit = OcfExit.of(r.code());
-        String reason = Reason.fromCommandOutput(r.output());
+        String reason = masking.mask(Reason.fromCommandOutput(r.output()));
         String text = "%s %s (%d)".formatted(agent.name(), exit.describe(), r.code());
         yield new AgentResult(exit, reason.isEmpty() ? text : text + ": " + reason);
       }

@@ -17,8 +17,8 @@ public final class PlanKeeper {
   static final Duration RETRY_INTERVAL = Duration.ofSeconds(1);
 
   /**
-   * The delay before a refused plan is fetched again. The delay is long because only a new plan can
-   * fix the problem.
+   * The delay before a refused plan is fetched again. The delay is long because only an operator
+   * can fix the problem, with a new plan or a secret file.
    */
   static final Duration REFUSED_RETRY_INTERVAL = Duration.ofSeconds(30);
 

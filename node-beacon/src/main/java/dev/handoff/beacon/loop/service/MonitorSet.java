@@ -595,12 +595,14 @@ public final class MonitorSet {
      * Returns the outcome, with the checked URL or port appended to the message if it is a failure.
      */
     TaskResult appendTargetToFailure(TaskResult outcome) {
+      if (!(outcome instanceof TaskResult.Failed failed)
+          || failed.recovery() == TaskResult.Recovery.RESTORE) {
+        return outcome;
+      }
       String target = monitor.check().target();
-      return target != null
-              && outcome instanceof TaskResult.Failed failed
-              && failed.recovery() != TaskResult.Recovery.RESTORE
-          ? new TaskResult.Failed(failed.detail() + " at " + target, failed.recovery())
-          : outcome;
+      return target == null
+          ? outcome
+          : new TaskResult.Failed(failed.detail() + " at " + target, failed.recovery());
     }
   }
 }

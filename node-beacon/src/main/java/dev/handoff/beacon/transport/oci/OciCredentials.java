@@ -1,8 +1,8 @@
 package dev.handoff.beacon.transport.oci;
 
 import dev.handoff.beacon.config.OciConfig;
+import dev.handoff.config.TextFiles;
 import java.io.IOException;
-import java.nio.file.Files;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -36,7 +36,7 @@ interface OciCredentials {
         if (cachedKey == null) {
           try {
             String id = user.tenancy() + "/" + user.user() + "/" + user.fingerprint();
-            cachedKey = new SigningKey(id, Files.readString(user.keyFile()));
+            cachedKey = new SigningKey(id, TextFiles.read(user.keyFile()));
           } catch (IOException e) {
             throw new IOException(user.keyFile() + ": " + e.getMessage(), e);
           }

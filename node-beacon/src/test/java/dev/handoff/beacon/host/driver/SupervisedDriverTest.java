@@ -13,6 +13,7 @@ import dev.handoff.beacon.host.exec.ProcessTree;
 import dev.handoff.beacon.host.exec.ServiceLog;
 import dev.handoff.beacon.host.exec.SupervisedPid;
 import dev.handoff.beacon.host.exec.Task;
+import dev.handoff.beacon.host.secret.SecretFiles;
 import dev.handoff.beacon.host.state.StateDirectory;
 import dev.handoff.beacon.loop.message.InspectionResult;
 import dev.handoff.beacon.loop.message.TaskResult;
@@ -45,7 +46,9 @@ class SupervisedDriverTest {
   @BeforeEach
   void opensTheStateDirectory() throws IOException {
     state = StateDirectory.open(folder.resolve("state"));
-    driver = new SupervisedDriver(state, new AllowedCommands(Plans.ALLOW_ALL), exits);
+    driver =
+        new SupervisedDriver(
+            state, new AllowedCommands(Plans.ALLOW_ALL), SecretFiles.SYSTEM, exits);
   }
 
   @AfterEach
@@ -193,7 +196,8 @@ class SupervisedDriverTest {
   void findsAProcessOfAnEarlierBeacon() throws Exception {
     start(sh("exec sleep 1000"));
     SupervisedDriver next =
-        new SupervisedDriver(state, new AllowedCommands(Plans.ALLOW_ALL), exits);
+        new SupervisedDriver(
+            state, new AllowedCommands(Plans.ALLOW_ALL), SecretFiles.SYSTEM, exits);
 
     assertInstanceOf(InspectionResult.Runs.class, next.inspect(sh(""), new Task(7)));
 

@@ -11,6 +11,7 @@ import dev.handoff.beacon.config.Allowed;
 import dev.handoff.beacon.config.Allowed.Names;
 import dev.handoff.beacon.host.driver.LateKill;
 import dev.handoff.beacon.host.exec.Task;
+import dev.handoff.beacon.host.secret.SecretFiles;
 import dev.handoff.beacon.host.state.StateDirectory;
 import dev.handoff.beacon.loop.message.InspectionResult;
 import dev.handoff.beacon.loop.message.TaskResult;
@@ -60,7 +61,7 @@ class OcfDriverTest {
     Files.writeString(agent, SCRIPT);
     assertTrue(agent.toFile().setExecutable(true));
     state = StateDirectory.open(folder.resolve("state"));
-    driver = new OcfDriver(state, allowing(AGENT));
+    driver = new OcfDriver(state, allowing(AGENT), SecretFiles.SYSTEM);
   }
 
   @AfterEach
@@ -114,7 +115,7 @@ class OcfDriverTest {
 
   @Test
   void anAgentThatTheMachineDoesNotAllowIsNotRun() throws Exception {
-    OcfDriver strict = new OcfDriver(state, allowing("a:b"));
+    OcfDriver strict = new OcfDriver(state, allowing("a:b"), SecretFiles.SYSTEM);
 
     TaskResult outcome = strict.start(service(), new Task(1));
 
@@ -132,7 +133,7 @@ class OcfDriverTest {
   @Test
   void anAgentIsNotRunWithAParameterThatTheMachineDoesNotAllow() throws Exception {
     Names others = Names.of("port", "OCF_CHECK_LEVEL=10", "folder=/elsewhere");
-    OcfDriver strict = new OcfDriver(state, allowing(AGENT, others));
+    OcfDriver strict = new OcfDriver(state, allowing(AGENT, others), SecretFiles.SYSTEM);
 
     assertEquals(
         TaskResult.Failed.of(

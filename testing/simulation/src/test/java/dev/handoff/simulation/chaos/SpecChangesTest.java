@@ -128,6 +128,15 @@ final class SpecChangesTest {
   }
 
   @Test
+  void masksARecognisedSecretInAnyOtherValue() {
+    String service = "command: [/bin/app], monitor: {http: {url: 'http://db/', body: 'token=%s'}}";
+
+    assertEquals(
+        List.of("groups.web.resources.app.monitor.http.body: token=(hidden) -> token=(hidden)"),
+        between(service.formatted("abcd"), service.formatted("ef01")).details());
+  }
+
+  @Test
   void namesAnOptionOfAGroupOnlyOnce() {
     String service = "command: [/bin/app]";
 

@@ -10,6 +10,7 @@ import dev.handoff.beacon.Plans;
 import dev.handoff.beacon.host.exec.AllowedCommands;
 import dev.handoff.beacon.host.exec.SupervisedPid;
 import dev.handoff.beacon.host.exec.Task;
+import dev.handoff.beacon.host.secret.SecretFiles;
 import dev.handoff.beacon.host.state.StateDirectory;
 import dev.handoff.beacon.loop.message.InspectionResult;
 import dev.handoff.beacon.loop.message.TaskResult;
@@ -45,7 +46,9 @@ class LostProcessTest {
   @BeforeEach
   void startsABeacon() throws IOException {
     state = StateDirectory.open(folder);
-    driver = new SupervisedDriver(state, new AllowedCommands(Plans.ALLOW_ALL), exits);
+    driver =
+        new SupervisedDriver(
+            state, new AllowedCommands(Plans.ALLOW_ALL), SecretFiles.SYSTEM, exits);
   }
 
   @AfterEach

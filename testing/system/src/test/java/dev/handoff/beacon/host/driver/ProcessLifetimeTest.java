@@ -10,6 +10,7 @@ import dev.handoff.beacon.host.exec.AllowedCommands;
 import dev.handoff.beacon.host.exec.ProcessTree;
 import dev.handoff.beacon.host.exec.SupervisedPid;
 import dev.handoff.beacon.host.exec.Task;
+import dev.handoff.beacon.host.secret.SecretFiles;
 import dev.handoff.beacon.host.state.StateDirectory;
 import dev.handoff.beacon.loop.message.TaskResult;
 import dev.handoff.events.spec.Service;
@@ -72,7 +73,9 @@ class ProcessLifetimeTest {
   @BeforeEach
   void opensTheStateDirectory() throws IOException {
     state = StateDirectory.open(folder.resolve("state"));
-    driver = new SupervisedDriver(state, new AllowedCommands(Plans.ALLOW_ALL), exits);
+    driver =
+        new SupervisedDriver(
+            state, new AllowedCommands(Plans.ALLOW_ALL), SecretFiles.SYSTEM, exits);
   }
 
   @AfterEach

@@ -15,10 +15,12 @@ import dev.handoff.beacon.host.driver.ServiceDriver;
 import dev.handoff.beacon.host.driver.SupervisedDriver;
 import dev.handoff.beacon.host.exec.CommandRun.Result;
 import dev.handoff.beacon.host.ocf.OcfDriver;
+import dev.handoff.beacon.host.secret.SecretFiles;
 import dev.handoff.beacon.host.state.StateDirectory;
 import dev.handoff.beacon.loop.message.TaskResult;
 import dev.handoff.events.spec.Service;
 import dev.handoff.events.spec.ServiceType;
+import dev.handoff.events.text.Secrets;
 import dev.handoff.testing.Requires;
 import dev.handoff.testing.Tool;
 import java.io.IOException;
@@ -102,7 +104,8 @@ class ProgramsOfRootTest {
     ServiceType kind =
         new ServiceType.Supervised(List.of("test/script"), Map.of(), folder + "/resource.d");
 
-    assertRefusesToStart(new SupervisedDriver(state, anything, (_, _) -> {}), kind);
+    assertRefusesToStart(
+        new SupervisedDriver(state, anything, SecretFiles.SYSTEM, (_, _) -> {}), kind);
   }
 
   @Test
@@ -111,7 +114,19 @@ class ProgramsOfRootTest {
         new Allowed(Names.NONE, Set.of(), Names.NONE, Names.NONE, Names.ANY, Names.ANY, folder);
 
     assertRefusesToStart(
-        new OcfDriver(state, agents), new ServiceType.Ocf("test:script", Map.of()));
+        new OcfDriver(state, agents, SecretFiles.SYSTEM),
+        new ServiceType.Ocf("test:script", Map.of()));
+  }
+
+  @Test
+  void refusesASecretFileThatAnotherUserCouldHaveWritten() throws Exception {
+    Path file = giveAway(Files.writeString(folder.resolve("db"), "content"));
+    String reference = Secrets.FOLDER + "db";
+
+    assertEquals(
+        "%s is not trusted: %s belongs to nobody (chown -h root %s)"
+            .formatted(reference, file, file),
+        new SecretFiles(folder).findProblem(Map.of("passwd", reference)).orElseThrow());
   }
 
   @Test
@@ -138,7 +153,9 @@ class ProgramsOfRootTest {
     List<String> command = List.of(script("serve", mountPoint + "/venv/python").toString());
     ServiceType kind = new ServiceType.Supervised(command, Map.of(), null);
 
-    assertNull(findStartObstacle(new SupervisedDriver(state, anything, (_, _) -> {}), kind));
+    assertNull(
+        findStartObstacle(
+            new SupervisedDriver(state, anything, SecretFiles.SYSTEM, (_, _) -> {}), kind));
   }
 
   @Test
@@ -148,7 +165,7 @@ class ProgramsOfRootTest {
         new ServiceType.Supervised(List.of("true"), Map.of("PATH", folder + "/home"), null);
     CompletableFuture<String> exit = new CompletableFuture<>();
 
-    new SupervisedDriver(state, anything, (_, detail) -> exit.complete(detail))
+    new SupervisedDriver(state, anything, SecretFiles.SYSTEM, (_, detail) -> exit.complete(detail))
         .start(Plans.service("web", kind), new Task(1));
 
     assertEquals("exited with 0", exit.get(30, TimeUnit.SECONDS));

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.handoff.beacon.Plans;
 import dev.handoff.beacon.host.exec.SupervisedPid;
 import dev.handoff.beacon.host.exec.Task;
+import dev.handoff.beacon.host.secret.SecretFiles;
 import dev.handoff.beacon.host.state.StateDirectory;
 import dev.handoff.beacon.loop.message.InspectionResult;
 import dev.handoff.beacon.loop.message.TaskResult;
@@ -50,7 +51,7 @@ class UpstreamAgentsTest {
   @BeforeEach
   void opensTheStateDirectory() throws IOException {
     state = StateDirectory.open(folder.resolve("state"));
-    driver = new OcfDriver(state, Plans.ALLOW_ALL);
+    driver = new OcfDriver(state, Plans.ALLOW_ALL, SecretFiles.SYSTEM);
   }
 
   @AfterEach
