@@ -15,7 +15,9 @@ import org.yaml.snakeyaml.nodes.ScalarNode;
  */
 final class PastedYaml {
 
-  private static final Set<String> REPLY_KEYS = Set.of("body", "expect", "send");
+  /** The keys of what a check sends or expects, and of what a scenario prints or expects. */
+  private static final Set<String> FREE_TEXT_KEYS =
+      Set.of("body", "expect", "send", "say", "contains");
 
   // All three are indexed by code point, as the parser's marks are.
   private final BitSet values = new BitSet();
@@ -46,7 +48,7 @@ final class PastedYaml {
       int start = scalar.getStartMark().getIndex();
       int end = scalar.getEndMark().getIndex();
       values.set(start, end);
-      if (entry.isCommandWord() || REPLY_KEYS.contains(entry.key())) {
+      if (entry.isCommandWord() || FREE_TEXT_KEYS.contains(entry.key())) {
         freeText.set(start, end);
       }
     }
