@@ -45,7 +45,7 @@ final class ColocationComplexity {
     ScoreTable table = new ScoreTable(problem, Recorder.NONE);
     ColocationComplexity walk = new ColocationComplexity(table);
     for (int member = 0; member < table.memberCount && !walk.isLimitExceeded(); member++) {
-      walk.visitDependents(member, 0);
+      walk.visitDependents(member, 0, 0);
     }
     if (walk.isPathTooLong) {
       return Optional.of(
@@ -66,32 +66,31 @@ final class ColocationComplexity {
    * Visits every resource that depends on the given member or group through a colocation, as {@link
    * Links#addDependentScores} does during placement.
    */
-  private void visitDependents(int end, int depth) {
+  private void visitDependents(int end, int depth, int groups) {
     for (Link link : links.linksFromDependents(end)) {
-      visitMemberOrGroup(link.dependent(), depth + 1);
+      visitMemberOrGroup(link.dependent(), depth + 1, groups);
     }
-    if (!table.isGroup(end)) {
-      int unit = table.unitOf[end];
-      boolean lastOfGroup = table.unit(unit).isGroup() && table.firstMemberOf[unit + 1] - 1 == end;
-      if (lastOfGroup) {
-        for (Link link : links.linksFromDependents(table.memberCount + unit)) {
-          visitMemberOrGroup(link.dependent(), depth + 1);
-        }
+    if (links.isLastOfGroup(end)) {
+      for (Link link : links.linksFromDependents(table.memberCount + table.unitOf[end])) {
+        visitMemberOrGroup(link.dependent(), depth + 1, groups);
       }
     }
   }
 
-  private void visitMemberOrGroup(int end, int depth) {
+  private void visitMemberOrGroup(int end, int depth, int groupsBefore) {
     steps++;
     isPathTooLong |= depth > MAX_PATH_LENGTH;
     if (onPath[end] || isLimitExceeded()) {
       return;
     }
     onPath[end] = true;
+    int groups = table.isGroup(end) ? groupsBefore + 1 : groupsBefore;
     if (table.isGroup(end)) {
-      visitMemberOrGroup(table.firstMember(end), depth + 1);
+      visitMemberOrGroup(table.firstMember(end), depth + 1, groups);
     }
-    visitDependents(table.lastMember(end), depth);
+    if (!links.leavesDependentsToGroup(end, groups, onPath)) {
+      visitDependents(table.lastMember(end), depth, groups);
+    }
     onPath[end] = false;
   }
 }

@@ -16,6 +16,14 @@ import org.jspecify.annotations.Nullable;
  */
 final class Links {
 
+  /**
+   * How many groups along a chain of colocations pass their dependents' scores on twice. Pacemaker
+   * 2.1.5 reaches the dependents of a group's last member from that member, and again from the
+   * group. That doubles the work with each group of the chain, so the groups beyond this number
+   * pass the scores on only once.
+   */
+  static final int MAX_DOUBLING_GROUPS = 3;
+
   private final ScoreTable table;
   private final @Nullable List<Link>[] linksByDependent;
   private final @Nullable List<Link>[] linksByPrimary;
@@ -173,7 +181,7 @@ final class Links {
       if (influencesPrimary(link)) {
         // Update the score table after each dependent, not once at the end. If the colocations form
         // a cycle, the next iteration reads this member's updated scores from the table.
-        Branch branch = new Branch(member, link.factor(), link.hasInfiniteScore());
+        Branch branch = new Branch(member, link.factor(), link.hasInfiniteScore(), 0);
         table.setRow(
             member, addBranchScoresOrSkip(branch, link.dependent(), table.copyRow(member)));
       }
@@ -189,12 +197,18 @@ final class Links {
    * @param allInfinite whether every colocation of the chain has an infinite score. If so, a
    *     dependent that must stay on its node also passes its INFINITY score for that node to the
    *     member
+   * @param groups the number of groups that the chain has entered
    */
-  private record Branch(int member, float factor, boolean allInfinite) {
+  private record Branch(int member, float factor, boolean allInfinite, int groups) {
+
+    Branch withOneMoreGroup() {
+      return new Branch(member, factor, allInfinite, groups + 1);
+    }
 
     Branch withLink(Link link) {
       float sign = factor < 0 ? -1 : 1;
-      return new Branch(member, sign * link.factor(), allInfinite && link.hasInfiniteScore());
+      return new Branch(
+          member, sign * link.factor(), allInfinite && link.hasInfiniteScore(), groups);
     }
   }
 
@@ -208,13 +222,15 @@ final class Links {
     row[node] = 0;
     int checkpoint = table.recorder.checkpoint();
     for (Link link : linksToPrimaries(cloneHead)) {
-      row = addBranchScoresOrSkip(new Branch(cloneHead, link.factor(), false), link.primary(), row);
+      row =
+          addBranchScoresOrSkip(
+              new Branch(cloneHead, link.factor(), false, 0), link.primary(), row);
     }
     for (Link link : linksFromDependents(cloneHead)) {
       if (influencesPrimary(link)) {
         row =
             addBranchScoresOrSkip(
-                new Branch(cloneHead, link.factor(), false), link.dependent(), row);
+                new Branch(cloneHead, link.factor(), false, 0), link.dependent(), row);
       }
     }
     table.recorder.rollBackTo(checkpoint);
@@ -240,11 +256,12 @@ final class Links {
    * Returns null if the dependent must be skipped, because it closes a cycle or would leave no
    * allowed node. This method may modify the given row.
    */
-  private int @Nullable [] tryAddBranchScores(Branch branch, int end, int[] row) {
+  private int @Nullable [] tryAddBranchScores(Branch incoming, int end, int[] row) {
     if (onMergePath[end]) {
       return null;
     }
     onMergePath[end] = true;
+    Branch branch = table.isGroup(end) ? incoming.withOneMoreGroup() : incoming;
     int[] result = row;
     if (table.isGroup(end)) {
       result = addBranchScoresOrSkip(branch, table.firstMember(end), result);
@@ -252,7 +269,7 @@ final class Links {
       addScaledScores(branch, end, result);
     }
     boolean hasAllowedNode = table.hasAllowedNode(result);
-    if (hasAllowedNode) {
+    if (hasAllowedNode && !leavesDependentsToGroup(end, branch.groups(), onMergePath)) {
       for (Link link : linksFromDependents(table.lastMember(end))) {
         if (influencesPrimary(link)) {
           result = addBranchScoresOrSkip(branch.withLink(link), link.dependent(), result);
@@ -261,6 +278,28 @@ final class Links {
     }
     onMergePath[end] = false;
     return hasAllowedNode ? result : null;
+  }
+
+  /**
+   * Returns whether a chain of colocations skips the dependents of a group's last member, because
+   * it will reach them from the group; see {@link #MAX_DOUBLING_GROUPS}.
+   *
+   * @param groups the number of groups that the chain has entered
+   * @param onPath whether the chain has passed through each member or group
+   */
+  boolean leavesDependentsToGroup(int end, int groups, boolean[] onPath) {
+    return groups > MAX_DOUBLING_GROUPS
+        && isLastOfGroup(end)
+        && onPath[table.memberCount + table.unitOf[end]];
+  }
+
+  /** Returns whether the end of a colocation is the last member of a group. */
+  boolean isLastOfGroup(int end) {
+    if (table.isGroup(end)) {
+      return false;
+    }
+    int unit = table.unitOf[end];
+    return table.unit(unit).isGroup() && table.firstMemberOf[unit + 1] - 1 == end;
   }
 
   private void addScaledScores(Branch branch, int dependent, int[] row) {

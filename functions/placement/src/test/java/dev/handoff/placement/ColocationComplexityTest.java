@@ -8,7 +8,11 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Detection of colocations that cannot be placed in bounded time. */
 final class ColocationComplexityTest {
@@ -55,6 +59,43 @@ final class ColocationComplexityTest {
     together("a0", "a299");
     assertEquals("none", obstacle());
     assertTrue(Placement.place(problem()).unit("a299").orElseThrow().isFullyPlaced());
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void acceptsAndPlacesAChainOfGroupsInEitherDirection(boolean followsPrevious) {
+    chainOfGroups(40, followsPrevious);
+
+    assertEquals("none", obstacle());
+    assertEquals(Set.of("node1"), chosenNodes());
+    assertEquals(40, Placement.explain(problem()).size());
+  }
+
+  @Test
+  void theFarEndOfAChainOfGroupsPullsTheWholeChain() {
+    chainOfGroups(40, false);
+    constraints.add(PlacementConstraint.OnNode.configured("ban", "g0", "node1", Score.of(-1)));
+
+    assertEquals(Set.of("node2"), chosenNodes());
+  }
+
+  private void chainOfGroups(int length, boolean followsPrevious) {
+    for (int i = 0; i < length; i++) {
+      group("g" + i);
+      if (i > 0) {
+        String dependent = "g" + (followsPrevious ? i : i - 1);
+        String primary = "g" + (followsPrevious ? i - 1 : i);
+        constraints.add(
+            new PlacementConstraint.Colocation("c" + i, dependent, primary, Score.INFINITY, true));
+      }
+    }
+  }
+
+  private Set<String> chosenNodes() {
+    PlacementResult result = Placement.place(problem());
+    return units.stream()
+        .map(unit -> result.unit(unit.name()).orElseThrow().node().orElse("none"))
+        .collect(Collectors.toSet());
   }
 
   private void layersOfTwo(int layers) {
