@@ -32,6 +32,7 @@ record ProgramResult(int exitCode, String output, String errors) {
     try {
       ProcessBuilder builder = new ProcessBuilder(command);
       builder.environment().putAll(environment);
+      restoreUserLocale(builder.environment());
       Process process =
           builder.redirectInput(input.toFile()).redirectError(errors.toFile()).start();
       String output = decodeAndStrip(process.getInputStream().readAllBytes());
@@ -42,6 +43,18 @@ record ProgramResult(int exitCode, String output, String errors) {
       throw new InterruptedIOException(command.getFirst() + " was interrupted");
     } finally {
       Files.delete(errors);
+    }
+  }
+
+  /**
+   * Undoes the {@code LC_ALL} that the launcher sets for Java if the user has no usable locale. For
+   * example, ssh would pass it on to the node.
+   */
+  private static void restoreUserLocale(Map<String, String> environment) {
+    switch (environment.remove("HANDOFF_USER_LC_ALL")) {
+      case null -> {}
+      case "" -> environment.remove("LC_ALL");
+      case String original -> environment.put("LC_ALL", original);
     }
   }
 
