@@ -7,6 +7,7 @@ import com.fasterxml.jackson.dataformat.toml.TomlMapper;
 import dev.handoff.commands.installation.AwsAccess;
 import dev.handoff.ui.InvalidInputException;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
@@ -94,17 +95,18 @@ public record SamConfig(String stack, String region) {
     String overrides =
         parameters.entrySet().stream()
             .filter(parameter -> !parameter.getValue().isEmpty())
-            .map(parameter -> "  \"%s=%s\",\n".formatted(parameter.getKey(), parameter.getValue()))
+            .map(parameter ->
+                "  " + toTomlString(parameter.getKey() + "=" + parameter.getValue()) + ",\n")
             .collect(Collectors.joining());
     return """
     # The options of 'sam validate', 'sam deploy' and 'sam delete'. 'handoff enroll' finds the stack by this file.
     version = 0.1
 
     [default.global.parameters]
-    stack_name = "%s"
+    stack_name = %s
     template_file = "vendor/template.yaml"
     # With a folder of its own in SAM's bucket, deleting this stack does not delete the code of another one.
-    s3_prefix = "%1$s"
+    s3_prefix = %1$s
     %s
     [default.deploy.parameters]
     capabilities = "CAPABILITY_NAMED_IAM"
@@ -116,6 +118,22 @@ public record SamConfig(String stack, String region) {
     parameter_overrides = [
     %s]
     """
-        .formatted(stack, region.isEmpty() ? "" : "region = \"" + region + "\"\n", overrides);
+        .formatted(
+            toTomlString(stack),
+            region.isEmpty() ? "" : "region = " + toTomlString(region) + "\n",
+            overrides);
+  }
+
+  /**
+   * Returns a text as a quoted TOML string. The library writes only the values, because it cannot
+   * write the file's comments.
+   */
+  private static String toTomlString(String text) {
+    try {
+      String assignment = new TomlMapper().writeValueAsString(Map.of("key", text));
+      return assignment.substring(assignment.indexOf('=') + 1).strip();
+    } catch (JsonProcessingException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 }

@@ -11,6 +11,8 @@ import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 final class SamConfigTest {
 
@@ -60,6 +62,22 @@ final class SamConfigTest {
   private SamConfig read(String text) throws Exception {
     Files.writeString(folder.resolve(SamConfig.FILE), text);
     return SamConfig.read(folder, Map.of());
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"o'brien", "a\"b", "a\\tb", "'\"\\", "a\nb = 1", "%s größe"})
+  void everyValueIsReadBackAsItWasWritten(String value) throws Exception {
+    var config = new SamConfig(value, value);
+
+    String text = config.toToml(Map.of("AlertEmail", value));
+
+    assertEquals(config, read(text));
+    assertEquals(
+        "AlertEmail=" + value,
+        new TomlMapper()
+            .readTree(text)
+            .at("/default/deploy/parameters/parameter_overrides/0")
+            .asText());
   }
 
   @Test
