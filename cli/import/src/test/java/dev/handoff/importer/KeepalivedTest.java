@@ -347,6 +347,13 @@ final class KeepalivedTest {
     assertTrue(why.contains(message), why);
   }
 
+  @Test
+  void namesTheLimitOfLines() throws IOException {
+    String why = assertInstanceOf(Refused.class, read(CONF + "#\n".repeat(20_000), "")).reason();
+
+    assertTrue(why.contains("k.conf:20001: more than 20000 lines"), why);
+  }
+
   @ParameterizedTest
   @CsvSource({"nginx-private-ip, notify.sh", "sync-group-vpn, vpn.sh", "nat-routes, ha/routes.sh"})
   void damagedFilesGiveAValidSpecOrARefusal(String sample, String script) throws IOException {

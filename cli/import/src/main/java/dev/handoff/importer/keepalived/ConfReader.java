@@ -124,9 +124,15 @@ public final class ConfReader {
     int lineNumber = 0;
     for (String line : source.text().lines().toList()) {
       lineNumber++;
-      if (++lineCount > MAX_LINES
-          || line.length() > MAX_LINE_LENGTH
-          || openBlocks.size() + includeDepth > MAX_DEPTH) {
+      if (++lineCount > MAX_LINES) {
+        throw new MalformedConfigurationException(
+            source.name(),
+            lineNumber,
+            0,
+            "more than %d lines, with the included files; import a copy that has only the VRRP blocks"
+                .formatted(MAX_LINES));
+      }
+      if (line.length() > MAX_LINE_LENGTH || openBlocks.size() + includeDepth > MAX_DEPTH) {
         throw tooLargeError(source.name(), lineNumber);
       }
       if (inDefinition) {
