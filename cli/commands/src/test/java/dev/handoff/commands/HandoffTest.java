@@ -105,7 +105,7 @@ final class HandoffTest {
   private static String overlyComplexSpec() {
     StringBuilder spec = new StringBuilder(GOOD);
     StringBuilder constraints = new StringBuilder("constraints:\n");
-    for (int layer = 0; layer < 24; layer++) {
+    for (int layer = 0; layer < 15; layer++) {
       for (String side : List.of("a", "b")) {
         spec.append(
             "  %1$s: {resources: {s%1$s: {type: systemd, unit: u%1$s}}}\n".formatted(side + layer));

@@ -109,6 +109,17 @@ class RecordTooLargeTest {
   }
 
   @Test
+  void aLargeRecordKeepsFewerUnansweredAlerts() {
+    failing(2_000);
+    var event = new ClusterEvent.AddressMoveRefused("web", "eipalloc-1", "node-b", "x".repeat(900));
+    cluster.owe(Collections.nCopies(250, event));
+
+    cluster.evaluate();
+
+    assertEquals(100, cluster.record().outbox().size());
+  }
+
+  @Test
   void aTopicThatDoesNotAnswerIsNotAskedForEveryAlert() {
     failing(3);
     owe(5);

@@ -1,5 +1,6 @@
 package dev.handoff.ui.client;
 
+import dev.handoff.controller.operation.SizeLimits;
 import dev.handoff.controller.port.Time;
 import dev.handoff.controller.record.ActiveWarning;
 import dev.handoff.controller.record.ClusterRecord;
@@ -53,10 +54,11 @@ public record CheckedApply(
    * Applies the spec, and waits for the nodes to accept or refuse it. Does not wait if there is no
    * previous spec to restore, or if the command has no spec text.
    *
-   * @throws ClusterClientException if the controller rejects the spec, if all reachable nodes
-   *     refuse it, or if any reachable node refuses a spec that renames a service
+   * @throws ClusterClientException if the spec is too large, if the controller rejects it, if all
+   *     reachable nodes refuse it, or if any reachable node refuses a spec that renames a service
    */
   public void run(OperatorCommand.Apply apply) throws ClusterClientException {
+    requireAcceptableSize(apply);
     Optional<PreviousState> previous = readPreviousState();
     replies.accept(send(apply, previous));
     String text = apply.text();
@@ -88,6 +90,19 @@ public record CheckedApply(
     refusals.forEach(refusal -> warnings.accept(refusal.describe()));
     for (String node : nodesYetToRespond(record, List.of())) {
       warnings.accept(node + " has not accepted the spec yet; see 'handoff status'");
+    }
+  }
+
+  /**
+   * Throws if the spec exceeds the {@link SizeLimits}, which the controller does not check. The
+   * preview decides, because it exempts the live spec.
+   */
+  private void requireAcceptableSize(OperatorCommand.Apply apply) throws ClusterClientException {
+    if (SizeLimits.describeExceededLimit(apply.spec()).isPresent()) {
+      String refusal = cluster.preview(apply).refusal();
+      if (refusal != null) {
+        throw new ClusterClientException(refusal, Kind.REFUSED);
+      }
     }
   }
 

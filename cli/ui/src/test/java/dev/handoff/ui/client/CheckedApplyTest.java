@@ -10,10 +10,13 @@ import dev.handoff.controller.evaluation.Trigger;
 import dev.handoff.events.OperatorCommand;
 import dev.handoff.events.json.Json;
 import dev.handoff.events.spec.ClusterSpec;
+import dev.handoff.events.spec.Constraint;
 import dev.handoff.events.spec.Limits;
+import dev.handoff.events.spec.Score;
 import dev.handoff.ui.dashboard.SimulatedClient;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -55,6 +58,42 @@ class CheckedApplyTest {
     assertEquals(1, error.getExitCode());
     assertTrue(String.valueOf(error.getMessage()).contains(WHY), error::toString);
     assertEquals(former, client.record().spec());
+  }
+
+  @Test
+  void aSpecBeyondTheLimitsIsNotSent() throws Exception {
+    next = tooLargeSpec();
+
+    var error = assertThrows(ClusterClientException.class, () -> apply(() -> {}));
+
+    assertTrue(String.valueOf(error.getMessage()).contains("bytes as JSON"), error::toString);
+    assertEquals(former, client.record().spec());
+  }
+
+  @Test
+  void aLiveSpecBeyondTheLimitsCanBeAppliedAgain() throws Exception {
+    next = tooLargeSpec();
+    client.operate(OperatorCommand.Apply.ofFile(next, "large"));
+
+    apply(this::refuse);
+
+    assertEquals(next, client.record().spec());
+  }
+
+  @Test
+  void aFormerSpecBeyondTheLimitsReturnsIfAllNodesRefuse() throws Exception {
+    client.operate(OperatorCommand.Apply.ofFile(tooLargeSpec(), "large"));
+    refuse();
+
+    assertThrows(ClusterClientException.class, () -> apply(() -> refuse("node-a", "node-b")));
+
+    assertEquals(tooLargeSpec(), client.record().spec());
+  }
+
+  /** Returns a spec that version 0.1.0 accepted. */
+  private ClusterSpec tooLargeSpec() {
+    var constraint = new Constraint.OnNode("web", "node-a", Score.of(1));
+    return former.withConstraints(Collections.nCopies(1_500, constraint));
   }
 
   @Test

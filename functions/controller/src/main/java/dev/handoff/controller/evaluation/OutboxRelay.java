@@ -9,6 +9,7 @@ import dev.handoff.controller.serving.Serving;
 import dev.handoff.events.Alert;
 import dev.handoff.events.Beat;
 import dev.handoff.events.JournalEntry;
+import dev.handoff.events.json.Json;
 import dev.handoff.events.text.PlainText;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -38,6 +39,12 @@ final class OutboxRelay {
    * would prevent failovers.
    */
   private static final int MAX_OUTBOX_SIZE_IF_FAILED = 300;
+
+  /**
+   * The size of a record, in characters of JSON, above which {@link #MAX_OUTBOX_SIZE_IF_REFUSED}
+   * applies to unanswered alerts too. The record of a large cluster has no room for more.
+   */
+  private static final int LARGE_RECORD_CHARS = 200 * 1024;
 
   /**
    * The number of unanswered calls to the notification topic after which an evaluation defers its
@@ -217,12 +224,16 @@ final class OutboxRelay {
             .filter(id -> !deliveredIds.contains(id))
             .toList();
     int size = waiting.size();
+    int maxIfFailed =
+        size > MAX_OUTBOX_SIZE_IF_REFUSED && Json.write(record).length() > LARGE_RECORD_CHARS
+            ? MAX_OUTBOX_SIZE_IF_REFUSED
+            : MAX_OUTBOX_SIZE_IF_FAILED;
     for (String id : waiting) {
       // Drop a refused alert if the cluster is destroyed, because no evaluation will retry the
       // alert after the record is removed.
       if (refusedIds.contains(id)
           ? record.isDestroyed() || size > MAX_OUTBOX_SIZE_IF_REFUSED
-          : failedIds.contains(id) && size > MAX_OUTBOX_SIZE_IF_FAILED) {
+          : failedIds.contains(id) && size > maxIfFailed) {
         deliveredIds.add(id);
         size--;
       }

@@ -25,12 +25,16 @@ import java.util.TreeMap;
  * Validates a spec before the controller stores it, because a stored spec that cannot be evaluated
  * would block the cluster. The command line already validates specs, but other callers of the
  * function can send anything.
+ *
+ * <p>The command line checks a new spec against the {@link SizeLimits}, but the controller does
+ * not. A cluster may run a larger spec from version 0.1.0, which {@code apply} sends again to undo
+ * a change that the nodes refuse, and the controller cannot tell that spec from a new one.
  */
 public final class Admission {
 
   /**
-   * The maximum size of a spec as JSON, in bytes. This is half of DynamoDB's item limit, which
-   * leaves the other half for the cluster's state.
+   * The maximum size of a spec that the controller stores, in bytes of JSON. This is half of
+   * DynamoDB's item limit.
    */
   private static final int MAX_SPEC_BYTES = 200 * 1024;
 
@@ -53,14 +57,18 @@ public final class Admission {
           "the spec's text has %d bytes, at most %d; shorten its comments, or split the cluster"
               .formatted(bytes, YamlText.MAX_BYTES));
     }
-    return refusalReason(spec, now);
+    return findReasonNotToStore(spec, now);
   }
 
   /**
-   * Returns why a spec is too large, breaks a validation rule or cannot be evaluated, or empty if
-   * the spec is valid. It does not rely on any checks by the parser.
+   * Returns why a new spec is too large, breaks a validation rule or cannot be evaluated, or empty
+   * if the spec is valid. It does not rely on any checks by the parser.
    */
   public static Optional<String> refusalReason(ClusterSpec spec, Instant now) {
+    return SizeLimits.describeExceededLimit(spec).or(() -> findReasonNotToStore(spec, now));
+  }
+
+  private static Optional<String> findReasonNotToStore(ClusterSpec spec, Instant now) {
     int bytes = Json.write(spec).getBytes(StandardCharsets.UTF_8).length;
     if (bytes > MAX_SPEC_BYTES) {
       return Optional.of(

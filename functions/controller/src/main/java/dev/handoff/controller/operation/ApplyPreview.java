@@ -45,7 +45,12 @@ public record ApplyPreview(
 
   /** Returns the preview for a cluster that exists. */
   public static ApplyPreview of(Evidence evidence, ClusterSpec spec) {
-    Optional<String> objection = Admission.refusalReason(spec, evidence.now());
+    // The live spec is exempt from the limits for new specs, because a record that was restored
+    // from a backup resumes only after an apply.
+    Optional<String> objection =
+        spec.withoutMembers().equals(evidence.record().appliedSpec().withoutMembers())
+            ? Admission.refusalReason(OperatorCommand.Apply.ofSpec(spec), evidence.now())
+            : Admission.refusalReason(spec, evidence.now());
     if (objection.isPresent()) {
       return ofRefusal(objection.get());
     }
