@@ -123,6 +123,7 @@ final class MeaningTest {
   void thePasswordOfACheckStaysOutOfTheSpec(String command) throws IOException {
     Imported imported = read(check(command, 0), TRACK, "");
     assertMarked(imported, "the password of c");
+    assertLacks(imported, "holds a password");
     assertFalse(imported.toString().contains("hunter22"), imported.spec());
   }
 

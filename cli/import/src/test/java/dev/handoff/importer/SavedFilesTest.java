@@ -90,7 +90,7 @@ class SavedFilesTest {
     Imported imported = imported(CRM + "primitive app anything params binfile=\"/bin/app\u200b\"");
 
     assertFalse(imported.complete());
-    assertTrue(imported.remarks().getFirst().startsWith("in:4: to review: U+200B "));
+    assertTrue(imported.remarks().toString().contains("in:4: to review: U+200B "));
   }
 
   @ParameterizedTest
@@ -140,7 +140,12 @@ class SavedFilesTest {
         location l ip rule -inf: pingd string:lt 5
         """;
 
-    assertTrue(imported(CRM + ping).problems().getFirst().contains("publishes a number"));
+    Imported refused = imported(CRM + ping);
+
+    assertFalse(refused.complete());
+    assertTrue(
+        refused.remarks().getFirst().contains("to review: probe 'pingd' publishes a number"));
+    Samples.assertSpecContains(refused, ": probe 'pingd' publishes a number");
     assertTrue(
         imported(CRM + "location l ip rule -inf: rack eq 5")
             .warnings()

@@ -44,9 +44,9 @@ record RuleChecks(ClusterSpec spec, Problems problems) {
       if (!isEquality || !PUBLISHED_NUMBER.matcher(test.value()).matches()) {
         problems.refuse(
             place,
-            "probe %s publishes a number, but the rule compares it with the text %s"
-                .formatted(name, value),
-            "write the number without a unit, separators or quotes");
+            "probe %s publishes a number, but the rule compares it with the %s %s"
+                .formatted(name, test.valueType() == Rule.Type.VERSION ? "version" : "text", value),
+            "write the bare number, without a unit, separators or quotes");
       }
     } else if (!isEquality
         && test.valueType() == Rule.Type.STRING

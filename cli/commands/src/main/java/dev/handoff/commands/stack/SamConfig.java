@@ -5,6 +5,7 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.dataformat.toml.TomlMapper;
 import dev.handoff.commands.installation.AwsAccess;
+import dev.handoff.config.TextFiles;
 import dev.handoff.ui.InvalidInputException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -54,7 +55,7 @@ public record SamConfig(String stack, String region) {
     Path file = directory.resolve(FILE);
     JsonNode tables;
     try {
-      tables = new TomlMapper().readTree(Files.readString(file));
+      tables = new TomlMapper().readTree(TextFiles.read(file));
     } catch (JsonProcessingException e) {
       JsonLocation at = e.getLocation();
       throw new InvalidInputException(

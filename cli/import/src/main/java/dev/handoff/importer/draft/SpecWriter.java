@@ -1,6 +1,7 @@
 package dev.handoff.importer.draft;
 
 import dev.handoff.config.OpenChoice;
+import dev.handoff.config.SpecProblem;
 import dev.handoff.config.SpecReader;
 import dev.handoff.config.SpecResult;
 import dev.handoff.events.spec.ClusterSpec;
@@ -136,17 +137,20 @@ public final class SpecWriter {
   public ImportResult.Imported buildResult() {
     Set<String> messages = new LinkedHashSet<>();
     List<String> warnings = new ArrayList<>();
-    List<String> problems =
-        switch (SpecAcceptance.check(name, SpecReader.read(name, text()))) {
-          case SpecResult.Valid valid -> {
-            warnings.addAll(valid.warnings());
-            messages.addAll(markIncompleteStops(valid));
-            addMonitorAndAllowListNotes(valid.spec());
-            yield List.of();
-          }
-          case SpecResult.Invalid invalid ->
-              invalid.problems().stream().map(Object::toString).toList();
-        };
+    List<String> problems = new ArrayList<>();
+    switch (SpecReader.read(name, text())) {
+      case SpecResult.Valid readable -> {
+        switch (SpecAcceptance.check(name, readable)) {
+          case SpecResult.Valid accepted -> warnings.addAll(accepted.warnings());
+          case SpecResult.Invalid refused ->
+              refused.problems().forEach(problem -> messages.add(markRefusal(problem)));
+        }
+        messages.addAll(markIncompleteStops(readable));
+        addMonitorAndAllowListNotes(readable.spec());
+      }
+      case SpecResult.Invalid invalid ->
+          invalid.problems().forEach(problem -> problems.add(problem.toString()));
+    }
     boolean isComplete = fillInCommentsByPath.isEmpty() && messages.isEmpty();
     remarks.stream()
         .filter(Remark::needsOperatorAction)
@@ -160,6 +164,13 @@ public final class SpecWriter {
 
   private String text() {
     return String.join("\n", lines) + "\n";
+  }
+
+  /** Returns the message for what {@code apply} would refuse, and marks it at the spec's end. */
+  private String markRefusal(SpecProblem refusal) {
+    String reason = refusal.message() + (refusal.hint().isEmpty() ? "" : "; " + refusal.hint());
+    lines.add("# fill in: line %d: %s".formatted(refusal.line(), reason));
+    return "%s:%d: to review: %s".formatted(name, refusal.line(), reason);
   }
 
   /**

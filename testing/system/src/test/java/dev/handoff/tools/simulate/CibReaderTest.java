@@ -4,8 +4,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -97,10 +101,12 @@ class CibReaderTest {
   }
 
   @Test
-  void rejectsTenMegabyteFile() {
+  void rejectsTenMegabyteFile(@TempDir Path folder) throws IOException {
     String huge = HEALTHY.replace("</cib>", " ".repeat(10 << 20) + "</cib>");
+    Path file = Files.writeString(folder.resolve("cib.xml"), huge);
 
-    assertEquals("the file is larger than 8 MB", invalid(huge));
+    assertEquals(
+        new Reading.Invalid("the file is larger than 8 MB"), CibReader.read(file, RandomCib.NOW));
   }
 
   @Test

@@ -103,7 +103,7 @@ class SimulateTest {
 
     List<String> lines = simulate.lines(List.of(folder.resolve("nowhere.xml")));
 
-    assertEquals(true, lines.getFirst().contains("\"invalid\":\"cannot be read"));
+    assertEquals(true, lines.getFirst().contains("\"invalid\":\"there is no such file"));
     assertEquals(2, simulate.exitCode());
   }
 }

@@ -1,5 +1,6 @@
 package dev.handoff.tools.simulate;
 
+import dev.handoff.config.TextFiles;
 import dev.handoff.importer.cib.ConfigurationReader;
 import dev.handoff.importer.cib.Element;
 import dev.handoff.importer.cib.XmlTree;
@@ -43,7 +44,7 @@ public final class CibReader {
     } catch (MalformedConfigurationException e) {
       return new Reading.Invalid(e.describe());
     } catch (IOException e) {
-      return new Reading.Invalid("cannot be read: " + e);
+      return new Reading.Invalid(TextFiles.describeFailure(e));
     }
   }
 
