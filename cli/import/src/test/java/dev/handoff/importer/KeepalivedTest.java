@@ -354,6 +354,13 @@ final class KeepalivedTest {
     assertTrue(why.contains("k.conf:20001: more than 20000 lines"), why);
   }
 
+  @Test
+  void namesTheLimitOfALine() throws IOException {
+    String why = assertInstanceOf(Refused.class, read(CONF + "#".repeat(4_097), "")).reason();
+
+    assertTrue(why.contains("k.conf:5: a line of more than 4096 characters"), why);
+  }
+
   @ParameterizedTest
   @CsvSource({"nginx-private-ip, notify.sh", "sync-group-vpn, vpn.sh", "nat-routes, ha/routes.sh"})
   void damagedFilesGiveAValidSpecOrARefusal(String sample, String script) throws IOException {

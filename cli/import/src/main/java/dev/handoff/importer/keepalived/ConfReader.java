@@ -132,7 +132,11 @@ public final class ConfReader {
             "more than %d lines, with the included files; import a copy that has only the VRRP blocks"
                 .formatted(MAX_LINES));
       }
-      if (line.length() > MAX_LINE_LENGTH || openBlocks.size() + includeDepth > MAX_DEPTH) {
+      if (line.length() > MAX_LINE_LENGTH) {
+        throw new MalformedConfigurationException(
+            source.name(), lineNumber, 0, "a line of more than " + MAX_LINE_LENGTH + " characters");
+      }
+      if (openBlocks.size() + includeDepth > MAX_DEPTH) {
         throw tooLargeError(source.name(), lineNumber);
       }
       if (inDefinition) {
