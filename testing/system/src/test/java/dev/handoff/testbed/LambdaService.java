@@ -9,6 +9,8 @@ import com.google.gson.JsonParser;
 import dev.handoff.aws.local.DynamoDbLocalServer;
 import dev.handoff.aws.local.LocalFunction;
 import dev.handoff.controller.record.ClusterRecord;
+import dev.handoff.events.OperatorCommand;
+import dev.handoff.events.json.Json;
 import dev.handoff.testing.aws.LambdaProcess;
 import dev.handoff.testing.http.LoopbackServer;
 import java.io.IOException;
@@ -95,6 +97,13 @@ public final class LambdaService implements AutoCloseable {
       throw new IllegalStateException("the stream is no longer read", polling.exceptionNow());
     }
     invoke(SCHEDULE);
+  }
+
+  /** Sends a command without the checks of {@code handoff}, and returns the function's reply. */
+  public String send(String cluster, OperatorCommand command) {
+    return invoke(
+        "{\"operator\": {\"cluster\": \"%s\", \"by\": \"test\", \"command\": %s}}"
+            .formatted(cluster, Json.write(command, OperatorCommand.class)));
   }
 
   private void poll() {
