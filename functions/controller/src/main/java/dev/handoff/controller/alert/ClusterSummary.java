@@ -100,7 +100,9 @@ final class ClusterSummary {
       if (!healthy || group.name().equals(content.group()) || content.group() == null) {
         rows.add(List.of(group.name(), describeGroup(group, assignment, status)));
         describeHold(group, assignment, status).ifPresent(line -> rows.add(List.of("", line)));
+        // Finding the next attempt runs placement many times, so skip it for a line that is cut.
         Optional.ofNullable(assignment.outage())
+            .filter(_ -> rows.size() < MAX_LINES)
             .map(_ -> takeoverOf.apply(group).nextAttempt())
             .ifPresent(attempt -> rows.add(List.of("", attempt.describe())));
       }
