@@ -23,7 +23,7 @@ public final class TextFiles {
   public static final int MAX_BYTES = 8 << 20;
 
   /** A file exceeds the limit of its format. */
-  static final class TooLargeException extends IOException {
+  public static final class TooLargeException extends IOException {
     private static final long serialVersionUID = 1;
 
     TooLargeException(int maxBytes) {
@@ -56,7 +56,8 @@ public final class TextFiles {
   /**
    * Returns the text of a stream, which is read no further than the limit.
    *
-   * @throws IOException if the stream cannot be read, or is too long
+   * @throws TooLargeException if the stream is too long
+   * @throws IOException if it cannot be read
    */
   public static String read(InputStream in, int maxBytes) throws IOException {
     byte[] bytes = in.readNBytes(maxBytes + 1);

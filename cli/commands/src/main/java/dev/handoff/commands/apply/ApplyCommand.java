@@ -181,7 +181,7 @@ public final class ApplyCommand extends BaseCommand {
       throws ClusterClientException {
     ApplyPreview preview = cluster.preview(OperatorCommand.Apply.ofSpec(spec));
     if (preview.refusal() != null) {
-      throw new ClusterClientException(preview.refusal(), true);
+      throw ClusterClientException.ofRefusedSpec(spec, preview.refusal());
     }
     return preview;
   }

@@ -101,7 +101,7 @@ public record CheckedApply(
     if (SizeLimits.describeExceededLimit(apply.spec()).isPresent()) {
       String refusal = cluster.preview(apply).refusal();
       if (refusal != null) {
-        throw new ClusterClientException(refusal, Kind.REFUSED);
+        throw ClusterClientException.ofRefusedSpec(apply.spec(), refusal);
       }
     }
   }

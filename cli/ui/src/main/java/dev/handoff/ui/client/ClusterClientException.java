@@ -1,6 +1,7 @@
 package dev.handoff.ui.client;
 
 import dev.handoff.config.Suggestion;
+import dev.handoff.controller.operation.SizeLimits;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.ui.ExitCode;
 import picocli.CommandLine.IExitCodeGenerator;
@@ -42,6 +43,12 @@ public final class ClusterClientException extends Exception implements IExitCode
   /** Returns the refusal of a name that does not select exactly one group of the spec. */
   public static ClusterClientException ofUnknownGroup(ClusterSpec spec, String name) {
     return new ClusterClientException(Suggestion.describeUnknownGroup(spec, name), Kind.REFUSED);
+  }
+
+  /** Returns the preview's refusal of a spec, which is bad input if the spec is too large. */
+  public static ClusterClientException ofRefusedSpec(ClusterSpec spec, String reason) {
+    boolean isTooLarge = SizeLimits.describeExceededLimit(spec).isPresent();
+    return new ClusterClientException(reason, isTooLarge ? Kind.INPUT : Kind.REFUSED);
   }
 
   public Kind kind() {

@@ -66,7 +66,7 @@ public final class OperatorVerbs {
     @Override
     public OperatorCommand.Apply command(Path directory) throws InvalidInputException {
       Path path = directory.resolve(file);
-      return switch (SpecAcceptance.check(path.toString(), SpecReader.read(path))) {
+      return switch (SpecAcceptance.checkFile(SpecReader.read(path))) {
         case SpecResult.Valid valid when !valid.openChoices().isEmpty() ->
             throw new InvalidInputException(valid.describeOpenChoices());
         case SpecResult.Valid valid -> {

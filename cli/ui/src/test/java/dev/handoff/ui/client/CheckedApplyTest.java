@@ -13,6 +13,7 @@ import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.Constraint;
 import dev.handoff.events.spec.Limits;
 import dev.handoff.events.spec.Score;
+import dev.handoff.ui.ExitCode;
 import dev.handoff.ui.dashboard.SimulatedClient;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -67,6 +68,7 @@ class CheckedApplyTest {
     var error = assertThrows(ClusterClientException.class, () -> apply(() -> {}));
 
     assertTrue(String.valueOf(error.getMessage()).contains("bytes as JSON"), error::toString);
+    assertEquals(ExitCode.BAD_INPUT, error.getExitCode());
     assertEquals(former, client.record().spec());
   }
 
