@@ -80,8 +80,7 @@ final class SecretFilesTest {
     Files.writeString(file, "x".repeat(64 * 1024 + 1));
 
     assertEquals(
-        Optional.of(REFERENCE + ": cannot be read: it is larger than the limit of 64 KB"),
-        files.findProblem(SETTINGS));
+        Optional.of(REFERENCE + ": the file is larger than 64 KB"), files.findProblem(SETTINGS));
   }
 
   @ParameterizedTest
