@@ -5,6 +5,7 @@ import dev.handoff.events.spec.Constraint;
 import dev.handoff.events.spec.Score;
 import dev.handoff.events.spec.Service;
 import dev.handoff.events.spec.ServiceType;
+import dev.handoff.events.text.Secrets;
 
 /** Describes parts of a spec in a few words. */
 final class SpecSummary {
@@ -12,7 +13,8 @@ final class SpecSummary {
 
   static String describeServiceType(Service service) {
     return switch (service.kind()) {
-      case ServiceType.Supervised supervised -> "process " + supervised.command().getFirst();
+      case ServiceType.Supervised supervised ->
+          "process " + Secrets.mask(supervised.command().getFirst());
       case ServiceType.Systemd systemd -> "systemd " + systemd.unit();
       case ServiceType.Ocf ocf -> "ocf " + ocf.agent();
       case ServiceType.Command _ -> "command";
