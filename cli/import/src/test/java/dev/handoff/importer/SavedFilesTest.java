@@ -123,6 +123,9 @@ class SavedFilesTest {
         "primitive u Dummy params config_file=\"http://u:hunter22@h/\"",
         "primitive u Dummy meta url=\"http://u:hunter22@h/\"",
         "primitive u Dummy op password=hunter22",
+        "primitive u Dummy params passwd = hunter22",
+        "primitive u Dummy params passwd= hunter22",
+        "primitive u Dummy params passwd=/hunter22",
         "password=hunter22"
       })
   void noSecretIsWrittenOrPrinted(String statement) {

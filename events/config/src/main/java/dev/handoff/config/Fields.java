@@ -364,7 +364,7 @@ public final class Fields {
     if (node != null) {
       for (Entry entry : of(node, describeKey(key), problems).entries()) {
 
-        String valueLabel = "'" + entry.key() + "' in " + describeKey(key);
+        String valueLabel = Problems.quote(entry.key()) + " in " + describeKey(key);
         strings.put(entry.key(), scalars.readScalarText(entry.value(), valueLabel));
       }
     }

@@ -6,6 +6,7 @@ import static dev.handoff.config.ValueChecks.MIN_DURATION;
 import dev.handoff.events.spec.Monitor;
 import dev.handoff.events.spec.Monitor.Check;
 import dev.handoff.events.spec.Monitor.StatusRange;
+import dev.handoff.events.text.Secrets;
 import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -107,10 +108,11 @@ record MonitorChecks(ValueChecks values) {
     Origin origin = monitor.child("http", "http").withFallbackLabel(monitor.label());
     if (!Networks.isHttpUrl(http.url())) {
       // Point the error at the URL, which is either the 'url' key of a mapping or the value of
-      // 'http' itself.
+      // 'http' itself. Whatever precedes an '@' may be a login in which no password is recognised.
       values.reportInvalidValue(
           origin.scalarText().isEmpty() ? origin.child("url") : origin,
-          Problems.quote(http.url()) + " is not a URL that a monitor can get",
+          Problems.quote(http.url().replaceFirst("(?s)^(\\w+://)?.*@", "$1" + Secrets.MASK + "@"))
+              + " is not a URL that a monitor can get",
           "http://host:port/path or https://…");
     }
     Origin status = origin.child("status");

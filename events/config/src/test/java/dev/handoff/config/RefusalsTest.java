@@ -198,12 +198,18 @@ class RefusalsTest {
     assertSilent(withService(service));
   }
 
-  @Test
-  void anErrorDoesNotQuoteASecret() {
-    String yaml = withService("{type: external, monitor: {http: 'htp://admin:hunter22@h/'}}");
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "{type: external, monitor: {http: 'admin:hunter22@h/'}}",
+        "{type: external, monitor: {http: 'http://admin:hunter22 x@h/'}}",
+        "{type: process, command: [app], environment: {DB_PASSWORD=hunter22}}",
+        "{type: process, command: [app], environment: {DB_PASSWORD:hunter22}}"
+      })
+  void anErrorDoesNotQuoteASecret(String service) {
+    String errors = SpecReader.read("f", withService(service)).toString();
 
-    String errors = SpecReader.read("f", yaml).toString();
-
-    assertTrue(errors.contains("'htp://admin:(hidden)@h/'"), errors);
+    assertTrue(errors.startsWith("f:7:") && errors.contains("(hidden)"), errors);
+    assertFalse(errors.contains(SECRET), errors);
   }
 }

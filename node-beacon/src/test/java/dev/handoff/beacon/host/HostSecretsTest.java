@@ -126,7 +126,7 @@ final class HostSecretsTest {
     Service db = agent("exit 0", Map.of("passwd", Secrets.FOLDER + "other"));
 
     assertEquals(
-        "the beacon.yaml of this machine does not allow db to set passwd: add passwd=VALUE to"
+        "the beacon.yaml of this machine does not allow db to set 'passwd': add passwd=VALUE to"
             + " 'parameters' of 'allow' in beacon_settings, and enroll again",
         host.refusalReason(db));
   }

@@ -109,8 +109,15 @@ final class CrmStatement {
       throws MalformedConfigurationException {
     Map<String, Setting> pairs = new LinkedHashMap<>();
     boolean conditional = body.stream().anyMatch(word -> word.isKeyword("rule"));
+    boolean awaitsValue = false;
     for (Word word : body) {
       String text = word.text();
+      if (!conditional && (text.startsWith("=") || (awaitsValue && !text.contains("=")))) {
+        // Do not quote the word, because it may be a password.
+        throw new MalformedConfigurationException(
+            word.line(), word.column(), "write name=value, without spaces around '='");
+      }
+      awaitsValue = !text.isEmpty() && text.indexOf('=') == text.length() - 1;
       if (text.startsWith("$id-ref=") || text.startsWith("@")) {
         builder.recordCibNeeded(
             word.line(), "reference " + Texts.truncate(text), "it refers to another setting");

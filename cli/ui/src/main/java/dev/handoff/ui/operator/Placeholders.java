@@ -37,7 +37,9 @@ public final class Placeholders {
                 lines,
                 word,
                 word + " is a placeholder",
-                "replace it with the real id (only the lab accepts it)"))
+                word.contains(PLACEHOLDER_TEXT + "-")
+                    ? "replace it with the real id (only the lab accepts it)"
+                    : "do what the comment 'fill in' says, and keep a password in a file on the nodes"))
         .sorted()
         .map(SpecProblem::toString)
         .toList();

@@ -48,11 +48,14 @@ public final class Secrets {
   /** Matches the name of a setting whose program reads the file itself. */
   private static final Pattern PATH_NAME = Pattern.compile("(?i)(file|path)$");
 
-  /** Matches the start of a value that is no secret: a path, a flag, a placeholder or nothing. */
+  /**
+   * Matches the start of a value that is no secret: a path, a flag, a placeholder or nothing. A
+   * path needs a folder, because a generated password may begin with a slash too.
+   */
   private static final Pattern HARMLESS_VALUE =
       Pattern.compile(
-          "['\"]?((~|\\.\\.?)?/|((?i:true|false|yes|no|on|off)|FILL-IN|VALUE|%s)?['\"]?$)"
-              .formatted(Pattern.quote(MASK)));
+          "['\"]?((~|\\.\\.?|/[\\w.-]++)/|((?i:%s)|FILL-IN|VALUE|%s)?['\")]?$)"
+              .formatted("true|false|yes|no|on|off|never|none|0|1", Pattern.quote(MASK)));
 
   /** Matches the start of a value that a shell takes from a variable or a command. */
   private static final Pattern SHELL_EXPANSION = Pattern.compile("\"?(\\$[A-Za-z_({]|`)");
@@ -73,11 +76,14 @@ public final class Secrets {
               + "|--(?<option>[\\w-]++) ++(?!-)"
               + "|(?<=\")(?<member>[\\w.-]++)\": *+(?=\"))");
 
-  /** Captures the password in a URL's login, which may itself contain an unescaped '@'. */
+  /**
+   * Captures the password in a URL's login, which may itself contain an unescaped '@' or '/'.
+   * Digits before a path or a query are a port.
+   */
   private static final Pattern URL_PASSWORD =
-      Pattern.compile("://[^\\s:/]{0,200}+:([^\\s/'\"]{1,4096})@");
+      Pattern.compile("://[^\\s:/?#\\[]{0,200}+:(?!\\d++[/?#,])([^\\s'\"]{1,4096})@");
 
-  /** The ways in which common clients take a secret. Each pattern captures the secret. */
+  /** The ways in which common programs take or print a secret. Each pattern captures the secret. */
   private static final List<Pattern> CLIENT_FORMS =
       Stream.of(
               "\\b(?:mysql|mariadb)" + OTHER_ARGUMENTS + " -p",
@@ -85,6 +91,8 @@ public final class Secrets {
               "\\b(?:mongo|sshpass)" + OTHER_ARGUMENTS + "? -p +",
               "\\bldap" + OTHER_ARGUMENTS + " -w +",
               "\\bcurl" + OTHER_ARGUMENTS + " (?:-\\w*u|--user)[ =]*['\"]?[^\\s:]{1,200}+:",
+              " --(?:requirepass|masterauth) +",
+              "(?i)(?<![\\w./-])[\\w.-]{0,100}(?:password|passwd|passphrase): *",
               "(?i)(?:Authorization: *\\w++|(?:api-key|-token):) *")
           .map(before -> Pattern.compile(before + VALUE))
           .toList();

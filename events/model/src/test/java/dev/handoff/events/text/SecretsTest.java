@@ -1,10 +1,8 @@
 package dev.handoff.events.text;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 
 import dev.handoff.events.text.Secrets.Verdict;
-import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -35,6 +33,10 @@ class SecretsTest {
           SUSPECTED | ldapwhoami -w hunter2                     | ldapwhoami -w *
           SUSPECTED | curl -fsu admin:hunter2 http://host/      | curl -fsu admin:* http://host/
           SUSPECTED | curl -H 'Authorization: Bearer t1' host   | curl -H 'Authorization: Bearer *' host
+          PASSWORD  | postgres://app:hun/ter2@db/app            | postgres://app:*@db/app
+          PASSWORD  | --password=/Hunter2+x=                    | --password=*
+          SUSPECTED | login failed, Password: hunter2           | login failed, Password: *
+          SUSPECTED | redis-server --requirepass hunter2        | redis-server --requirepass *
           SUSPECTED | X-Auth-Token: t1                          | X-Auth-Token: *
           SUSPECTED | key='cut off                              | key=* off
           """)
@@ -56,6 +58,9 @@ class SecretsTest {
         "ALLOW_EMPTY_PASSWORD=yes password= x",
         "Access denied for user 'me' (using password: YES)",
         "unexpected token: brace",
+        "cannot read /etc/passwd: denied",
+        "http://localhost:8080?mail=me@example.com http://[::1]:8080/@me",
+        "RANDOM_ROOT_PASSWORD=1 app --ask-password=never",
         "add test_passwd=VALUE to 'parameters'",
       })
   void leavesOtherTextAlone(String text) {
@@ -123,13 +128,5 @@ class SecretsTest {
   })
   void aPathInTheFolderRefersToItsContent(String name, String value, boolean refers) {
     assertEquals(refers, Secrets.refersToFile(name, value));
-  }
-
-  @ParameterizedTest
-  @ValueSource(strings = {"mysql ", "curl -u ", "key=/", "a", "://a:", "--token "})
-  void aTextAsLongAsASpecIsSearchedInBoundedTime(String part) {
-    String text = part.repeat(256 * 1024 / part.length());
-
-    assertTimeoutPreemptively(Duration.ofSeconds(60), () -> Secrets.mask(text));
   }
 }

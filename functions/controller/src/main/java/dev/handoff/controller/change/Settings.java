@@ -74,11 +74,14 @@ final class Settings {
     values.put(key, new Value(value, format(value), value.equals(valueOfGroup)));
   }
 
-  /** Adds a text that is shown only if neither its key nor its form suggests a secret. */
+  /**
+   * Adds a text that is shown only if neither its key nor its form suggests a secret, or if it is
+   * the path of a secret's file.
+   */
   void addFreeText(String key, String text) {
     boolean isPlain =
         !Secrets.isSecretName(key) && PLAIN.matcher(text).matches() && !TOKEN.matcher(text).find();
-    put(key, text, isPlain ? format(text) : Secrets.MASK);
+    put(key, text, isPlain || text.startsWith(Secrets.FOLDER) ? format(text) : Secrets.MASK);
   }
 
   /** Adds each entry of a mapping as a {@linkplain #addFreeText free text}. */

@@ -70,7 +70,7 @@ public final class AllowedCommands {
       String name = variable.getKey();
       if (!allowList.allowsVariable(name, variable.getValue())) {
         return Allowed.describeRefusal(
-            "%s to set %s".formatted(service, name), name + "=VALUE", "environment");
+            "%s to set '%s'".formatted(service, name), name + "=VALUE", "environment");
       }
     }
     return allowListViolation(process.command(), process.directory());

@@ -252,7 +252,7 @@ public final class OcfDriver implements ServiceDriver {
       String name = parameter.getKey();
       if (!allowList.allowsParameter(name, parameter.getValue())) {
         return Allowed.describeRefusal(
-            "%s to set %s".formatted(service.name(), name), name + "=VALUE", "parameters");
+            "%s to set '%s'".formatted(service.name(), name), name + "=VALUE", "parameters");
       }
     }
     return null;

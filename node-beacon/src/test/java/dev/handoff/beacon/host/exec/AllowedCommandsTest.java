@@ -111,7 +111,7 @@ class AllowedCommandsTest {
   @Test
   void rejectsUnlistedVariableBeforeStart() {
     assertEquals(
-        "the beacon.yaml of this machine does not allow web to set BASH_ENV: add BASH_ENV=VALUE to"
+        "the beacon.yaml of this machine does not allow web to set 'BASH_ENV': add BASH_ENV=VALUE to"
             + " 'environment' of 'allow' in beacon_settings, and enroll again",
         allowing("/bin/echo").allowListViolation("web", echo("BASH_ENV", "/tmp/script")));
   }

@@ -137,7 +137,7 @@ class OcfDriverTest {
 
     assertEquals(
         TaskResult.Failed.of(
-            "the beacon.yaml of this machine does not allow web to set folder: add folder=VALUE to"
+            "the beacon.yaml of this machine does not allow web to set 'folder': add folder=VALUE to"
                 + " 'parameters' of 'allow' in beacon_settings, and enroll again"),
         strict.start(service(), new Task(1)));
     assertFalse(Files.exists(folder.resolve("environment-start")));
