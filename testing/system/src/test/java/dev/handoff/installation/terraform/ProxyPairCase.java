@@ -227,7 +227,8 @@ abstract class ProxyPairCase {
   /** Starts the function of the installation whose name a file of {@code handoff init} has. */
   void startTheFunction(String file) throws IOException {
     Matcher variable =
-        Pattern.compile("name = \"(.*)\"").matcher(Files.readString(shell.directory.resolve(file)));
+        Pattern.compile("name = ['\"](.*)['\"]")
+            .matcher(Files.readString(shell.directory.resolve(file)));
     assertTrue(variable.find());
     name = variable.group(1);
     services =
