@@ -120,7 +120,7 @@ final class CloneDistribution {
     if (chosen >= 0 && preferredNode >= 0 && chosen != preferredNode) {
       // The instance did not get its preferred node. Return false for a single resource, so that it
       // is placed again. A group keeps the other node without being counted there, to reproduce a
-      // Pacemaker bug (findings/pacemaker-cloned-group-loses-node.sh).
+      // Pacemaker bug (internals/findings/pacemaker-cloned-group-loses-node.sh).
       return table.isGroup(instance);
     }
     if (chosen >= 0) {

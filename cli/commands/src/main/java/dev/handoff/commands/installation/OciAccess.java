@@ -91,7 +91,7 @@ public final class OciAccess {
    *
    * <p>Oracle's Terraform provider takes the tenancy, user and fingerprint from a single profile.
    * If the selected profile inherits any of them, the provider wrongly sends the user of DEFAULT;
-   * see findings/oci-provider-mixes-profiles.sh.
+   * see internals/findings/oci-provider-mixes-profiles.sh.
    */
   public static Optional<String> findTerraformProfileProblem(Map<String, String> environment) {
     String file = environment.getOrDefault(CONFIG_FILE_VARIABLE, DEFAULT_CONFIG_FILE);

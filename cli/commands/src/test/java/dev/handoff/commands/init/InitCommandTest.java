@@ -759,7 +759,7 @@ final class InitCommandTest {
 
   /**
    * With postgresql-common 248, the unit is active after 60 s of a recovery; see
-   * findings/postgresql-started-while-recovering.sh.
+   * internals/findings/postgresql-started-while-recovering.sh.
    */
   @Test
   void aManagedPostgresqlComesWithAdviceOnItsRecovery() throws Exception {

@@ -140,7 +140,8 @@ public final class ConfReader {
         throw tooLargeError(source.name(), lineNumber);
       }
       if (inDefinition) {
-        // A comment line ends the value too: see findings/keepalived-comment-cuts-parameter.sh.
+        // A comment line ends the value too: see
+        // internals/findings/keepalived-comment-cuts-parameter.sh.
         inDefinition = Parameters.isContinued(line);
       } else {
         parseLine(source.name(), lineNumber, preprocess(source.name(), lineNumber, line));

@@ -31,7 +31,7 @@ record VrrpRole(
       throws MalformedConfigurationException {
     boolean declaresMaster =
         instance.takeChildren("state").stream().anyMatch(line -> line.word(1).equals("MASTER"));
-    // See findings/keepalived-master-without-priority.sh for the default.
+    // See internals/findings/keepalived-master-without-priority.sh for the default.
     int declared =
         (int) instance.takeNumber("priority", declaresMaster ? OWNER_PRIORITY : DEFAULT_PRIORITY);
     int priority = declared >= 1 && declared <= OWNER_PRIORITY ? declared : DEFAULT_PRIORITY;

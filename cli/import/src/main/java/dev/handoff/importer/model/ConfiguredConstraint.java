@@ -141,7 +141,7 @@ public sealed interface ConfiguredConstraint {
       implements ConfiguredConstraint {
     /**
      * Returns whether Pacemaker ignores this constraint. Pacemaker 2.1 never applies a rule with
-     * the role Started, as findings/pacemaker-rule-role-started.sh shows.
+     * the role Started, as internals/findings/pacemaker-rule-role-started.sh shows.
      */
     public boolean isIgnoredByPacemaker() {
       return nodeSelector instanceof NodeSelector.ByRule

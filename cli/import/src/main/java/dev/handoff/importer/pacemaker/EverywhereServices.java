@@ -137,7 +137,7 @@ record EverywhereServices(Configuration configuration, Layout layout, Remarks re
    *
    * @param locationAffectsPlacement whether, in Pacemaker, the clone's preference for a node can
    *     move the group that the clone joins, or the clone's own instances (see
-   *     findings/pacemaker-cloned-group-loses-node.sh)
+   *     internals/findings/pacemaker-cloned-group-loses-node.sh)
    */
   private void reportCloneConstraint(
       ConfiguredConstraint constraint,

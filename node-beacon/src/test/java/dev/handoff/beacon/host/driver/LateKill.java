@@ -11,7 +11,7 @@ import java.util.concurrent.CompletableFuture;
 /**
  * Kills a stop whose script exits with 0 before the signal reaches it. Debian's pg_ctlcluster 248
  * does that if its pg_ctl is killed first, although PostgreSQL still runs; see {@code
- * findings/pg-ctlcluster-stop-succeeds-when-pg-ctl-is-killed.sh}.
+ * internals/findings/pg-ctlcluster-stop-succeeds-when-pg-ctl-is-killed.sh}.
  */
 public record LateKill(Path folder) {
 

@@ -15,16 +15,7 @@ final class Repository {
 
   static final Path ROOT = Path.of("../..").toAbsolutePath().normalize();
   private static final List<String> FOLDERS =
-      List.of(
-          "cli",
-          "docs",
-          "events",
-          "findings",
-          "functions",
-          "infra",
-          "internals",
-          "node-beacon",
-          "testing");
+      List.of("cli", "docs", "events", "functions", "infra", "internals", "node-beacon", "testing");
   private static final List<Path> FILES = list(ROOT.toFile()).sorted().toList();
 
   private Repository() {}
