@@ -13,8 +13,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Compares status and the dashboard with a client each second, for every row of
- * internals/faults.md.
+ * Compares status and the dashboard with a client each second, for every row of the golden file
+ * faults-by-phase.md.
  */
 @Slow
 final class ServedInVirtualTimeTest {

@@ -203,7 +203,7 @@ public final class SimulatedCluster {
     return cluster.notifier.delivered().stream().map(mail -> mail.alert().subject()).toList();
   }
 
-  /** Names every row of internals/faults.md. */
+  /** Names every row of faults-by-phase.md. */
   public static Stream<String> faults() {
     return Stream.of(Moment.values())
         .flatMap(moment -> Stream.of(Mishap.values()).map(mishap -> moment + " " + mishap));

@@ -28,7 +28,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * Faults of internals/faults.md with real processes: status and the page in Chromium, against the
+ * Faults of faults-by-phase.md with real processes: status and the page in Chromium, against the
  * lab's client. It takes about five minutes. Screenshots go to {@code target/served}.
  */
 @OnDemand

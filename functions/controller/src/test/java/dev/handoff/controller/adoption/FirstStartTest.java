@@ -164,7 +164,7 @@ class FirstStartTest {
         1, missingInspections(seen, LivenessVerdict.Unreadable.withoutRecheck("throttled")).size());
   }
 
-  /** Seed 215657: the service had kept running there after a cluster of that name was destroyed. */
+  /** The service had kept running there after a cluster of that name was destroyed. */
   @Test
   void unreadableNodeIsAwaitedEvenIfNeverSeen() {
     LivenessVerdict unread = LivenessVerdict.Unreadable.withoutRecheck("throttled");

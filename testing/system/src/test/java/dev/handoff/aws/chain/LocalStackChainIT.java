@@ -26,7 +26,7 @@ import software.amazon.awssdk.services.lambda.LambdaClient;
 
 /**
  * The chain on LocalStack, which deploys the unedited template, runs the zip in Lambda's own image,
- * and delivers the stream. This test has never run, because our machines have no Docker.
+ * and delivers the stream. This test needs Docker, and has never run.
  */
 @Testcontainers
 @Requires({Tool.DOCKER, Tool.AWS_CLI})
