@@ -39,7 +39,7 @@ final class ImportInLabTest {
   }
 
   @Test
-  void theSampleOfTheReadmeFailsOverWithoutAWarning(@TempDir Path home) throws IOException {
+  void theSampleOfTheManualFailsOverWithoutAWarning(@TempDir Path home) throws IOException {
     Path sample = Path.of("../../docs/samples/crm.txt");
     ImportResult result = new Importer(sample.toString(), "spec", null).read(sample);
 
