@@ -172,7 +172,7 @@ final class Runbook {
       3. The alert ends with the node's next heartbeat. To see why heartbeats are not arriving, run this on NODE:
           sudo handoff-beacon wait
       # cannot-stop
-      1. Read the reason under 'Why' in the email. Log in to NODE, and end the service yourself or repair its stop action. Once a 'command' service has ended, restart the beacon.
+      1. Read the reason under 'Why' in the email. Log in to NODE, and end the service yourself or repair its stop action. Once a 'command' service has ended, delete '/run/handoff/services/SERVICE.stopping' if that file exists.
       2. The beacon tries again within seconds, and then stops the rest of the group. To confirm your fix:
           handoff status
       3. If the service cannot be ended, reboot NODE.
@@ -184,7 +184,7 @@ final class Runbook {
           handoff doctor
       # stop-failed
       1. If 'on-fail: block' has left the service running, run 'handoff cleanup GROUP', so that Handoff may stop it. Otherwise, log in to NODE, and find the hanging process with 'systemctl status UNIT'.
-      2. Kill the hanging service with 'sudo systemctl kill --signal=KILL UNIT'. For a 'command' service, end its processes, and then restart the beacon. The group then continues its move to another node. To follow it:
+      2. Kill the hanging service with 'sudo systemctl kill --signal=KILL UNIT'. For a 'command' service, end its processes, and then delete its file in '/run/handoff/services' whose name ends in 'stopping', if there is one. The group then continues its move to another node. To follow it:
           handoff status --watch
       3. If you cannot log in, or the service cannot be killed, reboot the instance in the cloud console. If the machine does not come back, stop it in the console, and only then remove the node ('handoff manual replace-node', under 'If the node is dead').
       # backup-outside-check-failed
