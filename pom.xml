@@ -670,33 +670,15 @@
           <trimStackTrace>false</trimStackTrace>
           <!-- Tests provoke errors, which are then logged. That output is in target/surefire-reports. -->
           <redirectTestOutputToFile>true</redirectTestOutputToFile>
-          <!-- Isolates tests from the developer's files, cloud accounts and installation. See also
-               Surroundings in testing/fixtures. -->
+          <!-- Isolates tests from the developer's files, cloud accounts and installation. The script
+               removes variables, and then starts the Java in JAVA_HOME. See also Surroundings in
+               testing/fixtures. -->
+          <jvm>${project.rootDirectory}/.mvn/tests/bin/java</jvm>
           <environmentVariables>
+            <JAVA_HOME>${java.home}</JAVA_HOME>
             <HOME>${project.basedir}/target/home</HOME>
             <DDB_LOCAL_TELEMETRY>0</DDB_LOCAL_TELEMETRY>
           </environmentVariables>
-          <excludedEnvironmentVariables>
-            <name>AWS_ACCESS_KEY_ID</name>
-            <name>AWS_SECRET_ACCESS_KEY</name>
-            <name>AWS_SESSION_TOKEN</name>
-            <name>AWS_PROFILE</name>
-            <name>AWS_CONFIG_FILE</name>
-            <name>AWS_SHARED_CREDENTIALS_FILE</name>
-            <name>AWS_WEB_IDENTITY_TOKEN_FILE</name>
-            <name>AWS_CONTAINER_CREDENTIALS_FULL_URI</name>
-            <name>AWS_CONTAINER_CREDENTIALS_RELATIVE_URI</name>
-            <name>AWS_REGION</name>
-            <name>AWS_DEFAULT_REGION</name>
-            <name>AWS_ENDPOINT_URL</name>
-            <name>OCI_CLI_CONFIG_FILE</name>
-            <name>OCI_CLI_PROFILE</name>
-            <name>HANDOFF_DEPLOYMENT</name>
-            <name>HANDOFF_STACK</name>
-            <name>XDG_CACHE_HOME</name>
-            <name>XDG_CONFIG_HOME</name>
-            <name>XDG_DATA_HOME</name>
-          </excludedEnvironmentVariables>
           <excludedGroups>${test.excluded}</excludedGroups>
           <systemPropertyVariables>
             <handoff.level>${test.level}</handoff.level>
