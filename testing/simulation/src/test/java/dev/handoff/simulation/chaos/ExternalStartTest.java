@@ -2,6 +2,7 @@ package dev.handoff.simulation.chaos;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.OperatorCommand;
 import dev.handoff.events.Warning;
 import dev.handoff.events.WarningKind;
@@ -53,5 +54,31 @@ final class ExternalStartTest extends ScriptedCluster {
         List.of(WarningKind.GROUP_DOWN), criticalWarnings().stream().map(Warning::kind).toList());
     pass(Duration.ofSeconds(75));
     assertEquals("a", record().group("web").owner());
+  }
+
+  @Test
+  void aRestartOfTheOwnersBeaconIsNoOutage() {
+    apply(boot(SPEC));
+
+    for (int i = 0; i < 20; i++) {
+      pass(Duration.ofSeconds(61));
+      begin("a", FaultKind.BEACON_CRASH).run();
+    }
+    pass(Duration.ofMinutes(2));
+
+    assertEquals(List.of(), events(ClusterEvent.OutageEnded.class));
+  }
+
+  @Test
+  void aServiceThatFailsDuringARestartOfTheBeaconPages() {
+    apply(boot(SPEC));
+    pass(Duration.ofMinutes(2));
+
+    begin("a", FaultKind.SERVICE_AILS);
+    begin("a", FaultKind.BEACON_CRASH).run();
+    pass(Duration.ofSeconds(75));
+
+    assertEquals(
+        List.of(WarningKind.GROUP_DOWN), criticalWarnings().stream().map(Warning::kind).toList());
   }
 }
