@@ -320,6 +320,13 @@ public final class Machine {
     }
   }
 
+  /** Starts a beacon that finds the plan and the lease of one that was not simulated. */
+  void startBeaconWith(Plan plan, Action.SaveLease saved) {
+    save(plan);
+    saveLease(saved);
+    startBeacon();
+  }
+
   /** Ends the beacon. Its services keep running. */
   void endBeacon() {
     truth.setShuttingDown(false);

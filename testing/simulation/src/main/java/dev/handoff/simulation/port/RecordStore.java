@@ -58,6 +58,11 @@ public final class RecordStore {
     return rows.get(cluster);
   }
 
+  /** Stores a record that was written outside this simulation. The checkers see nothing of it. */
+  public void load(String cluster, Row row) {
+    rows.put(cluster, row);
+  }
+
   public List<String> clusters() {
     return List.copyOf(rows.keySet());
   }
