@@ -164,7 +164,7 @@
 </instance_attributes>
 </transient_attributes><lrm id='i71'><lrm_resources>
 <lrm_resource id='r0' class='ocf' provider='heartbeat' type='Dummy'><lrm_rsc_op id='r0_last_0' operation_key='r0_start_0'
- operation='start' interval='0' call-id='1' rc-code='0' op-status='0'
+ operation='start' op-force-restart='' op-restart-digest='f2317cad3d54cec5d7d7aa7d0bf35cf8' interval='0' call-id='1' rc-code='0' op-status='0'
  transition-key='1:1:0:12345678-1234-1234-1234-123456789012'/></lrm_resource>
 
 </lrm_resources></lrm></node_state>
@@ -172,23 +172,23 @@
  in_ccm='true' crmd='online' join='member' expected='member'><transient_attributes id='i72'>
 </transient_attributes><lrm id='i73'><lrm_resources>
 <lrm_resource id='a1' class='ocf' provider='heartbeat' type='aws-vpc-move-ip'><lrm_rsc_op id='a1_last_0' operation_key='a1_start_0'
- operation='start' interval='0' call-id='1' rc-code='0' op-status='0'
+ operation='start' op-force-restart='' op-restart-digest='f2317cad3d54cec5d7d7aa7d0bf35cf8' interval='0' call-id='1' rc-code='0' op-status='0'
  transition-key='1:1:0:12345678-1234-1234-1234-123456789012'/></lrm_resource>
 
 <lrm_resource id='m42' class='ocf' provider='heartbeat' type='awsvip'><lrm_rsc_op id='m42_last_0' operation_key='m42_start_0'
- operation='start' interval='0' call-id='1' rc-code='0' op-status='0'
+ operation='start' op-force-restart='' op-restart-digest='f2317cad3d54cec5d7d7aa7d0bf35cf8' interval='0' call-id='1' rc-code='0' op-status='0'
  transition-key='1:1:0:12345678-1234-1234-1234-123456789012'/></lrm_resource>
 
 <lrm_resource id='m41' class='ocf' provider='heartbeat' type='nginx'><lrm_rsc_op id='m41_last_0' operation_key='m41_start_0'
- operation='start' interval='0' call-id='1' rc-code='0' op-status='0'
+ operation='start' op-force-restart='' op-restart-digest='f2317cad3d54cec5d7d7aa7d0bf35cf8' interval='0' call-id='1' rc-code='0' op-status='0'
  transition-key='1:1:0:12345678-1234-1234-1234-123456789012'/></lrm_resource>
 
 <lrm_resource id='m40' class='ocf' provider='heartbeat' type='eip'><lrm_rsc_op id='m40_last_0' operation_key='m40_start_0'
- operation='start' interval='0' call-id='1' rc-code='0' op-status='0'
+ operation='start' op-force-restart='' op-restart-digest='f2317cad3d54cec5d7d7aa7d0bf35cf8' interval='0' call-id='1' rc-code='0' op-status='0'
  transition-key='1:1:0:12345678-1234-1234-1234-123456789012'/></lrm_resource>
 
 <lrm_resource id='gateway' class='ocf' provider='pacemaker' type='ping'><lrm_rsc_op id='gateway_last_0' operation_key='gateway_start_0'
- operation='start' interval='0' call-id='1' rc-code='0' op-status='0'
+ operation='start' op-force-restart='' op-restart-digest='f2317cad3d54cec5d7d7aa7d0bf35cf8' interval='0' call-id='1' rc-code='0' op-status='0'
  transition-key='1:1:0:12345678-1234-1234-1234-123456789012'/></lrm_resource>
 
 </lrm_resources></lrm></node_state>

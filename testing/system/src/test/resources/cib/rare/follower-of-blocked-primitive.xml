@@ -86,7 +86,7 @@
 </instance_attributes>
 </transient_attributes><lrm id='i28'><lrm_resources>
 <lrm_resource id='gateway' class='ocf' provider='pacemaker' type='ping'><lrm_rsc_op id='gateway_last_0' operation_key='gateway_start_0'
- operation='start' interval='0' call-id='1' rc-code='0' op-status='0'
+ operation='start' op-force-restart='' op-restart-digest='f2317cad3d54cec5d7d7aa7d0bf35cf8' interval='0' call-id='1' rc-code='0' op-status='0'
  transition-key='1:1:0:12345678-1234-1234-1234-123456789012'/></lrm_resource>
 
 </lrm_resources></lrm></node_state>
@@ -101,7 +101,7 @@
 </instance_attributes>
 </transient_attributes><lrm id='i32'><lrm_resources>
 <lrm_resource id='gateway' class='ocf' provider='pacemaker' type='ping'><lrm_rsc_op id='gateway_last_0' operation_key='gateway_start_0'
- operation='start' interval='0' call-id='1' rc-code='0' op-status='0'
+ operation='start' op-force-restart='' op-restart-digest='f2317cad3d54cec5d7d7aa7d0bf35cf8' interval='0' call-id='1' rc-code='0' op-status='0'
  transition-key='1:1:0:12345678-1234-1234-1234-123456789012'/></lrm_resource>
 
 </lrm_resources></lrm></node_state>

@@ -96,7 +96,7 @@
 </instance_attributes>
 </transient_attributes><lrm id='i37'><lrm_resources>
 <lrm_resource id='m00' class='ocf' provider='heartbeat' type='aws-vpc-move-ip'><lrm_rsc_op id='m00_last_0' operation_key='m00_start_0'
- operation='start' interval='0' call-id='1' rc-code='0' op-status='0'
+ operation='start' op-force-restart='' op-restart-digest='f2317cad3d54cec5d7d7aa7d0bf35cf8' interval='0' call-id='1' rc-code='0' op-status='0'
  transition-key='1:1:0:12345678-1234-1234-1234-123456789012'/></lrm_resource>
 
 </lrm_resources></lrm></node_state>
@@ -110,7 +110,7 @@
 </instance_attributes>
 </transient_attributes><lrm id='i42'><lrm_resources>
 <lrm_resource id='gateway' class='ocf' provider='pacemaker' type='ping'><lrm_rsc_op id='gateway_last_0' operation_key='gateway_start_0'
- operation='start' interval='0' call-id='1' rc-code='0' op-status='0'
+ operation='start' op-force-restart='' op-restart-digest='f2317cad3d54cec5d7d7aa7d0bf35cf8' interval='0' call-id='1' rc-code='0' op-status='0'
  transition-key='1:1:0:12345678-1234-1234-1234-123456789012'/></lrm_resource>
 
 </lrm_resources></lrm></node_state>
@@ -121,7 +121,7 @@
 </instance_attributes>
 </transient_attributes><lrm id='i46'><lrm_resources>
 <lrm_resource id='gateway' class='ocf' provider='pacemaker' type='ping'><lrm_rsc_op id='gateway_last_0' operation_key='gateway_start_0'
- operation='start' interval='0' call-id='1' rc-code='0' op-status='0'
+ operation='start' op-force-restart='' op-restart-digest='f2317cad3d54cec5d7d7aa7d0bf35cf8' interval='0' call-id='1' rc-code='0' op-status='0'
  transition-key='1:1:0:12345678-1234-1234-1234-123456789012'/></lrm_resource>
 
 </lrm_resources></lrm></node_state>

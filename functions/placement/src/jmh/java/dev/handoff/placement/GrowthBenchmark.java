@@ -1,5 +1,6 @@
 package dev.handoff.placement;
 
+import dev.handoff.events.spec.GroupSpec.TargetRole;
 import dev.handoff.events.spec.Meta;
 import dev.handoff.events.spec.Score;
 import dev.handoff.placement.Member.Observed;
@@ -54,7 +55,7 @@ public class GrowthBenchmark {
   private PlacementProblem problem =
       new PlacementProblem(
           Instant.EPOCH,
-          new Policy(true, false, false, Policy.Quorum.HELD),
+          new Policy(true, false),
           List.of(),
           List.of(),
           List.of());
@@ -77,7 +78,7 @@ public class GrowthBenchmark {
     problem =
         new PlacementProblem(
             Instant.EPOCH,
-            new Policy(true, false, false, Policy.Quorum.HELD),
+            new Policy(true, false),
             candidates(nodes),
             units(nodes, groups),
             wishes);
@@ -112,7 +113,7 @@ public class GrowthBenchmark {
 
   private static List<Unit> units(int nodes, int groups) {
     List<Unit> units = new ArrayList<>();
-    Settings settings = Settings.DEFAULT.withMeta(META);
+    Settings settings = new Settings(META, true, TargetRole.STARTED, true, Member.Stay.FREE);
     for (int i = 0; i < groups; i++) {
       Observed observed = new Observed(List.of("node" + i % nodes), List.of(), List.of());
       units.add(

@@ -1,5 +1,6 @@
 package dev.handoff.placement;
 
+import dev.handoff.events.spec.GroupSpec.TargetRole;
 import dev.handoff.events.spec.Meta;
 import dev.handoff.events.spec.Rule;
 import dev.handoff.events.spec.Score;
@@ -73,7 +74,7 @@ public class PlacementBenchmark {
       String group = "group" + i;
       List<FailCount> failures = i % 10 == 9 ? List.of(new FailCount(node, 2, NOW)) : List.of();
       Observed observed = new Observed(List.of(node), failures, List.of());
-      Settings settings = Settings.DEFAULT.withMeta(META);
+      Settings settings = new Settings(META, true, TargetRole.STARTED, true, Member.Stay.FREE);
       units.add(
           new Unit(
               group,
@@ -94,6 +95,6 @@ public class PlacementBenchmark {
       }
     }
     return new PlacementProblem(
-        NOW, new Policy(true, false, false, Policy.Quorum.HELD), candidates, units, wishes);
+        NOW, new Policy(true, false), candidates, units, wishes);
   }
 }

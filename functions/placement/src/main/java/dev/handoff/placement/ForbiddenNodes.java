@@ -136,7 +136,7 @@ public final class ForbiddenNodes {
             .filter(each -> colocated.contains(each.name()))
             .map(ForbiddenNodes::toHealthyUnit)
             .toList();
-    var policy = new Policy(spec.symmetric(), false, false, Policy.Quorum.HELD);
+    var policy = new Policy(spec.symmetric(), false);
     var problem = new PlacementProblem(Instant.EPOCH, policy, List.of(node), units, constraints);
     return Placement.place(problem).unit(group.name()).stream()
         .flatMap(unit -> unit.unplacedMembers().stream())

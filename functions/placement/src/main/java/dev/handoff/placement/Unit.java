@@ -31,8 +31,4 @@ public record Unit(String name, int priority, List<Member> members, boolean isGr
   public static String qualifiedName(String group, String member) {
     return group + "/" + member;
   }
-
-  public static Unit ofSingleResource(Member member) {
-    return new Unit(member.name(), member.settings().meta().priority(), List.of(member), false);
-  }
 }

@@ -120,7 +120,7 @@ final class ColocationComplexityTest {
   }
 
   private void lone(String name) {
-    units.add(Unit.ofSingleResource(member(name)));
+    units.add(new Unit(name, 0, List.of(member(name)), false));
   }
 
   private void group(String name) {

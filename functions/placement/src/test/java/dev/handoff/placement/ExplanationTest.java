@@ -238,7 +238,7 @@ class ExplanationTest {
         Scene.with("n1", "n2")
             .resource("r")
             .location("r", "n1", 0)
-            .policy(new Policy(false, false, false, Policy.Quorum.HELD));
+            .policy(new Policy(false, false));
 
     assertEquals(
         """

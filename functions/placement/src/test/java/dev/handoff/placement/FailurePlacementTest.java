@@ -143,8 +143,8 @@ class FailurePlacementTest {
   /** The resource may still run there, so it must not start anywhere else. */
   @ParameterizedTest
   @EnumSource(names = {"ONLINE", "STANDBY"})
-  void aFailedStopLeavesItWhereItIs(Candidate.Availability availability) {
-    Scene scenario = onN1().failure("r", "n1", Reaction.STUCK).node("n1", availability);
+  void aBlockedResourceStaysWhereItIs(Candidate.Availability availability) {
+    Scene scenario = onN1().failure("r", "n1", Reaction.BLOCK).node("n1", availability);
 
     assertEquals("n1", scenario.placed("r"));
   }

@@ -6,7 +6,6 @@ import dev.handoff.events.spec.Score;
 import dev.handoff.placement.Candidate.Availability;
 import dev.handoff.placement.PlacementConstraint.OnNode;
 import dev.handoff.placement.PlacementConstraint.Origin;
-import dev.handoff.placement.Policy.Quorum;
 import java.time.Instant;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -24,29 +23,11 @@ class NodeAndOperatorTest {
     return Scene.with("n1", "n2").resource("r").on("n1", "r").sticky(INFINITY, "r");
   }
 
-  /** A resource leaves a node that is on standby, leaving or offline. In maintenance it stays. */
+  /** A resource leaves a node that is on standby or offline. */
   @ParameterizedTest
-  @CsvSource({"ONLINE, n1", "STANDBY, n2", "LEAVING, n2", "OFFLINE, n2", "MAINTENANCE, n1"})
+  @CsvSource({"ONLINE, n1", "STANDBY, n2", "OFFLINE, n2"})
   void theStateOfItsNodeDecidesWhateverTheStickiness(Availability availability, String node) {
     assertEquals(node, stickyOnN1().node("n1", availability).placed("r"));
-  }
-
-  @Test
-  void nothingNewArrivesOnANodeInMaintenance() {
-    Scene scenario = Scene.with("n1").resource("r").node("n1", Availability.MAINTENANCE);
-
-    assertEquals("-", scenario.placed("r"));
-  }
-
-  @Test
-  void inMaintenanceNothingMovesOrStarts() {
-    Scene scenario =
-        stickyOnN1()
-            .resource("stopped")
-            .location("r", "n1", -INFINITY)
-            .policy(new Policy(true, true, false, Quorum.HELD));
-
-    assertEquals("n1 -", scenario.placed());
   }
 
   @Test
@@ -90,19 +71,9 @@ class NodeAndOperatorTest {
   /** A location constraint must name the node. A score of 0 is enough, and stickiness is not. */
   @Test
   void anOptInClusterRunsThingsOnlyWhereTheyAreNamed() {
-    Scene scenario =
-        stickyOnN1().location("r", "n2", 0).policy(new Policy(false, false, false, Quorum.HELD));
+    Scene scenario = stickyOnN1().location("r", "n2", 0).policy(new Policy(false, false));
 
     assertEquals("n2", scenario.placed("r"));
-  }
-
-  /** Either everything stops, or what runs stays and nothing starts. */
-  @ParameterizedTest
-  @CsvSource({"HELD, n1 n2", "LOST_STOP, - -", "LOST_FREEZE, n1 -"})
-  void withoutQuorumThePolicyDecides(Quorum quorum, String placed) {
-    Scene scenario = stickyOnN1().resource("new").policy(new Policy(true, false, false, quorum));
-
-    assertEquals(placed, scenario.placed());
   }
 
   @Test
@@ -112,7 +83,7 @@ class NodeAndOperatorTest {
             .resource("fixed")
             .on("n2", "fixed")
             .unmanaged("fixed")
-            .policy(new Policy(true, false, true, Quorum.HELD));
+            .policy(new Policy(true, true));
 
     assertEquals("- n2", scenario.placed());
   }

@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 final class Scene {
 
   /** The policy of a symmetric cluster in normal operation. */
-  static final Policy NORMAL = new Policy(true, false, false, Policy.Quorum.HELD);
+  static final Policy NORMAL = new Policy(true, false);
 
   static final Instant NOON = Instant.parse("2026-01-01T12:00:00Z");
 
@@ -100,7 +100,10 @@ final class Scene {
 
   private Scene meta(String name, UnaryOperator<Meta> change) {
     Member m = member(name);
-    Settings settings = m.settings().withMeta(change.apply(m.settings().meta()));
+    Settings old = m.settings();
+    Settings settings =
+        new Settings(
+            change.apply(old.meta()), old.managed(), old.targetRole(), old.critical(), old.stay());
     members.put(name, new Member(name, settings, m.observed()));
     return this;
   }

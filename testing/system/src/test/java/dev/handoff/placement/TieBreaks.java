@@ -47,7 +47,7 @@ public final class TieBreaks implements Recorder {
         Arrays.stream(allowed).map(node -> table.effectiveScore(member, node)).max().orElse(0);
     int[] equal =
         Arrays.stream(allowed).filter(node -> table.effectiveScore(member, node) == best).toArray();
-    if (equal.length > 1 && table.cloneHeadOf(member) < 0) {
+    if (equal.length > 1) {
       if (ties == choices.size()) {
         choices.add(new int[] {0, equal.length});
       }

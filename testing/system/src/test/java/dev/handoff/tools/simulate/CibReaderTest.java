@@ -133,7 +133,10 @@ class CibReaderTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "<master id='c'><primitive id='p' class='lsb' type='p'/></master>|promotable clone c",
+        "<master id='c'><primitive id='p' class='lsb' type='p'/></master>|clone c",
+        "<clone id='c'><primitive id='p' class='lsb' type='p'/></clone>|clone c",
+        "<group id='g'><meta_attributes id='m'><nvpair id='v' name='is-managed' value='false'/>"
+            + "</meta_attributes><primitive id='p' class='lsb' type='p'/></group>|unmanaged group g",
         "<bundle id=\"b\"/>|bundle b (containers are not managed; a service may run one)",
         "<primitive id=\"x\" class=\"ocf\" provider=\"pacemaker\" type=\"remote\"/>|remote node x"
       })
@@ -163,7 +166,8 @@ class CibReaderTest {
   @ParameterizedTest
   @CsvSource({
     "placement-strategy, utilization, placement-strategy utilization",
-    "shutdown-lock, true, shutdown-lock"
+    "shutdown-lock, true, shutdown-lock",
+    "maintenance-mode, true, maintenance-mode"
   })
   void reportsUnsupportedOption(String option, String value, String why) {
     String pair = "<nvpair id=\"x\" name=\"%s\" value=\"%s\"/>".formatted(option, value);
@@ -173,11 +177,50 @@ class CibReaderTest {
   }
 
   @Test
+  void reportsLostQuorumUnlessItIsIgnored() {
+    String lost = HEALTHY.replace("have-quorum=\"1\"", "have-quorum=\"0\"");
+    String ignore = "<nvpair id='q' name='no-quorum-policy' value='ignore'/></cluster_property_set>";
+
+    assertEquals("the cluster has no quorum", unsupported(lost));
+    assertEquals(Map.of("r", "n2"), Differential.ours(lost.replace("</cluster_property_set>", ignore)));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "maintenance, true, node n1 is in maintenance",
+    "shutdown, 1749990000, node n1 is shutting down"
+  })
+  void reportsUnsupportedNodeState(String attribute, String value, String why) {
+    String node =
+        "uname='n1'><instance_attributes id='a'><nvpair id='v' name='%s' value='%s'/></instance_attributes></node>";
+
+    assertEquals(why, unsupported(HEALTHY.replace("uname=\"n1\"/>", node.formatted(attribute, value))));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "start, 0, 'resource r has changed, and must be restarted'",
+    "stop, 5, a failed stop of resource r"
+  })
+  void reportsUnsupportedHistory(String operation, int rc, String why) {
+    String history =
+        """
+        ><lrm><lrm_resources><lrm_resource id="r" class="ocf" provider="heartbeat" type="Dummy">
+        <lrm_rsc_op id="r_last_0" operation="%s" interval="0" rc-code="%d" op-status="0" op-digest="0"
+          call-id="1" transition-key="1:1:0:12345678-1234-1234-1234-123456789012"/>
+        </lrm_resource></lrm_resources></lrm></node_state>
+        """.formatted(operation, rc);
+
+    assertEquals(why, unsupported(HEALTHY.replaceFirst("(<node_state [^>]*)/>", "$1" + history)));
+  }
+
+  @Test
   void reportsResourceActiveOnTwoNodes() {
     String history =
         """
         <lrm><lrm_resources><lrm_resource id="r" class="ocf" provider="heartbeat" type="Dummy">
         <lrm_rsc_op id="r_start_0" operation="start" interval="0" rc-code="0" op-status="0"
+          op-digest="f2317cad3d54cec5d7d7aa7d0bf35cf8"
           call-id="1" transition-key="1:1:0:12345678-1234-1234-1234-123456789012"/>
         </lrm_resource></lrm_resources></lrm></node_state>
         """;
@@ -194,9 +237,9 @@ class CibReaderTest {
             .replace("value=\"false\"", "value=\"true\"")
             .replace("in_ccm=\"true\" crmd=\"online\" join=\"member\"", "in_ccm=\"false\"");
 
-    assertEquals(Map.of("r", "-"), Differential.ours(document));
+    assertEquals("fencing without a fence device", unsupported(document));
     assertEquals(
-        "node n1 would have to be fenced; node n2 would have to be fenced",
+        "node n1 would have to be fenced; node n2 would have to be fenced; fencing without a fence device",
         unsupported(document.replaceAll("<node_state [^>]*/>", "")));
   }
 

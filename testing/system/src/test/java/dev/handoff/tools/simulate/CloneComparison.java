@@ -1,5 +1,7 @@
 package dev.handoff.tools.simulate;
 
+import dev.handoff.events.spec.GroupSpec.TargetRole;
+import java.util.function.Supplier;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.Service;
 import dev.handoff.placement.Candidate;
@@ -20,10 +22,12 @@ import java.util.Set;
  * up. Pacemaker must run them there too, unless a documented reason applies; then it must not.
  *
  * @param problem the spec in the state of the CIB
+ * @param cib the cluster {@link WithoutClones}
  * @param theirs the nodes of each primitive according to crm_simulate
+ * @param theirsUnordered supplies the same without the orders that the cloned services wait for
  */
 record CloneComparison(
-    ClusterSpec spec, PlacementProblem problem, PlacementProblem cib, Map<String, String> theirs) {
+    ClusterSpec spec, PlacementProblem problem, PlacementProblem cib, Map<String, String> theirs, Supplier<Map<String, String>> theirsUnordered) {
   /** The result for one cloned primitive on one node. */
   enum Instance {
     EQUAL,
@@ -38,16 +42,18 @@ record CloneComparison(
 
   Set<Instance> results() {
     Set<Instance> results = EnumSet.noneOf(Instance.class);
-    for (Member clone : members(cib)) {
-      if (clone.name().matches("(gateway|proxy|cache):0")) {
-        problem.nodes().forEach(node -> results.add(compare(clone, node)));
+    for (Unit unit : cib.units()) {
+      if (unit.name().matches("(gateway|proxy)-clone")) {
+        for (Member clone : unit.members()) {
+          problem.nodes().forEach(node -> results.add(compare(clone, node)));
+        }
       }
     }
     return results;
   }
 
   private Instance compare(Member clone, Candidate node) {
-    String id = CloneIndex.withoutNumber(clone.name());
+    String id = clone.name();
     boolean ping = id.equals("gateway");
     boolean runs = runs(id, node);
     if (ping ? spec.probes().isEmpty() : !isEverywhere(id, clone.settings().managed())) {
@@ -88,23 +94,12 @@ record CloneComparison(
   }
 
   private boolean runsWithoutItsOrders(Candidate node) {
-    List<PlacementConstraint> others =
-        cib.constraints().stream()
-            .filter(
-                c -> !(c instanceof PlacementConstraint.Order o && o.then().equals("proxy-clone")))
-            .toList();
-    return SpecPlacement.place(
-            new PlacementProblem(cib.now(), cib.policy(), cib.nodes(), cib.units(), others))
-        .getOrDefault("proxy", "")
-        .contains(node.name());
+    return theirsUnordered.get().getOrDefault("proxy", "").contains(node.name());
   }
 
   private boolean isEverywhere(String id, boolean managed) {
-    return spec.groupOf(id)
-        .filter(group -> group.options(id).managed() == managed)
-        .flatMap(group -> group.resource(id))
-        .filter(r -> r instanceof Service s && s.runs() == Service.Runs.EVERYWHERE)
-        .isPresent();
+    return SpecPlacement.runsEverywhere(spec, id)
+        && spec.groupOf(id).orElseThrow().options(id).managed() == managed;
   }
 
   /** Places only the spec's cloned services on only this node. */
@@ -112,23 +107,23 @@ record CloneComparison(
     List<Unit> services =
         members(problem).stream()
             .filter(m -> m.name().matches("proxy|cache"))
-            .map(m ->
-                Unit.ofSingleResource(
-                    new Member(
-                        m.name(),
-                        Member.Settings.DEFAULT.withMeta(m.settings().meta()),
-                        m.observed())))
+.map(CloneComparison::alone)
             .toList();
     return Placement.place(
             new PlacementProblem(
                 problem.now(),
-                new Policy(true, false, false, Policy.Quorum.HELD),
+                new Policy(true, false),
                 List.of(node),
                 services,
                 List.of()))
         .units()
         .stream()
         .anyMatch(unit -> !unit.isFullyPlaced());
+  }
+
+  private static Unit alone(Member service) {
+    var settings = new Member.Settings(service.settings().meta(), true, TargetRole.STARTED, true, Member.Stay.FREE);
+    return new Unit(service.name(), 0, List.of(new Member(service.name(), settings, service.observed())), false);
   }
 
   private boolean lacksPrimary(Candidate node) {

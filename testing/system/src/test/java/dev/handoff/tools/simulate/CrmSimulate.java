@@ -77,7 +77,7 @@ final class CrmSimulate {
   static Map<String, String> summary(List<MemberPlacement> members) {
     Map<String, String> summary = new TreeMap<>();
     members.stream()
-        .collect(Collectors.groupingBy(m -> CloneIndex.withoutNumber(m.member())))
+        .collect(Collectors.groupingBy(m -> m.member().replaceFirst(":[0-9]+$", "")))
         .forEach((name, instances) -> {
           String nodes =
               instances.stream()

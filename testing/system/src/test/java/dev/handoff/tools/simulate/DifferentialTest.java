@@ -28,12 +28,4 @@ class DifferentialTest {
 
     assertEquals(List.of(), differences, "seeds whose clusters are placed differently");
   }
-
-  @Test
-  void aStartingCloneInstanceBlocksWhatFollowsAnUnmanagedGroup() throws IOException {
-    CrmSimulate.checkVersion();
-    Path cib = Path.of("src/test/resources/cib/rare/clone-starts-before-unmanaged.xml");
-
-    assertEquals(CrmSimulate.placement(cib), Differential.ours(Files.readString(cib)));
-  }
 }

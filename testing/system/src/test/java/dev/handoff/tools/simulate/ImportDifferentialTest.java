@@ -1,5 +1,7 @@
 package dev.handoff.tools.simulate;
 
+import java.io.UncheckedIOException;
+import java.util.TreeSet;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -37,7 +39,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
 
 /**
- * Places random clusters three times: by crm_simulate, as a CIB, and as the imported spec. For more
+ * Places random clusters three times: by crm_simulate, as a CIB {@link WithoutClones}, and as the imported spec. For more
  * of them: {@code -Dhandoff.import-differential=FIRST:COUNT}.
  */
 @Requires(Tool.CRM_SIMULATE)
@@ -113,7 +115,7 @@ class ImportDifferentialTest {
         "opt-in-location-behind-clone",
         "node-name-in-another-case"
       })
-  void rareClustersAgree(String name) throws IOException {
+  void rareClustersAgree(String name) throws IOException, MalformedConfigurationException {
     CrmSimulate.checkVersion();
     String cib = Files.readString(Path.of("src/test/resources/cib/rare", name + ".xml"));
     Outcome outcome = compare(name, new CibVariant(cib));
@@ -128,35 +130,39 @@ class ImportDifferentialTest {
         613, 1949, 2526, 3152, 4041, 4499, 5165, 5202, 5550, 5719, 5834, 5950, 7484, 8377, 13184,
         14022, 1003250, 1004059, 1009390, 1010386
       })
-  void rareSeedsHaveNoUnmarkedDifference(long seed) throws IOException {
+  void rareSeedsHaveNoUnmarkedDifference(long seed) throws IOException, MalformedConfigurationException {
     CrmSimulate.checkVersion();
     compare("seed " + seed, CibVariant.of(seed));
     assertEquals(List.of(), differences);
   }
 
-  private Outcome compare(String name, CibVariant variant) throws IOException {
-    String simulated = variant.simulated();
+  private Outcome compare(String name, CibVariant variant) throws IOException, MalformedConfigurationException {
+    Map<String, String> theirs = pacemakerPlaces(variant.reference());
+    Set<String> refusals = new TreeSet<>();
     PlacementProblem cib =
-        assertInstanceOf(Reading.Understood.class, CibReader.read(simulated, RandomCib.NOW), name)
-            .problem();
-    Path file = Files.writeString(folder.resolve("cib.xml"), variant.reference());
-    Map<String, String> theirs = CrmSimulate.placement(file);
+        CibReader.parse(XmlTree.read(WithoutClones.of(variant.simulated(), theirs)), RandomCib.NOW, refusals).problem();
+    // A spec can have an unmanaged group, so the import of one is compared, but not the CIB.
+    assertTrue(refusals.stream().allMatch(why -> why.startsWith("unmanaged group ")), name + ": " + refusals);
     StringWriter text = new StringWriter();
-    boolean complete = runImport(name, Files.writeString(file, variant.imported()), text);
-    if (!SpecPlacement.place(cib).equals(theirs)) {
+    Path file = Files.writeString(folder.resolve("cib.xml"), variant.imported());
+    boolean complete = runImport(name, file, text);
+    Map<String, String> expected = pacemakerPlaces(WithoutClones.of(variant.reference(), theirs));
+    if (refusals.isEmpty() && !SpecPlacement.place(cib).equals(expected)) {
       Outcome outcome =
-          different(name + ": CIB " + SpecPlacement.place(cib) + ", Pacemaker " + theirs);
+          different(name + ": CIB " + SpecPlacement.place(cib) + ", Pacemaker " + expected);
       return complete ? outcome : Outcome.LOSS_AND_CIB_DIFFERENT;
     }
     ClusterSpec spec =
         assertInstanceOf(SpecResult.Valid.class, SpecReader.read("spec", text.toString()), name)
             .spec();
     PlacementProblem problem = SpecPlacement.of(spec, cib);
-    boolean equal = equalExceptForTies(problem, cib);
+    boolean same = placed(problem).equals(comparable(theirs));
+boolean equal = same || differOnlyInTies(problem, cib, comparable(theirs));
     if (!complete) {
       return equal ? Outcome.LOSS_AND_AGREE : Outcome.LOSS_AND_OTHER_PLACEMENT;
     }
-    Set<Instance> instances = new CloneComparison(spec, problem, cib, theirs).results();
+    String unordered = variant.reference().replaceAll("<rsc_order [^>]*then='proxy-clone'[^>]*/>", "");
+    Set<Instance> instances = new CloneComparison(spec, problem, cib, theirs, () -> pacemakerPlaces(unordered)).results();
     instances.remove(Instance.EQUAL);
     count(
         instances.isEmpty() ? Stream.of("ALL_EQUAL") : instances.stream().map(Instance::name),
@@ -165,20 +171,29 @@ class ImportDifferentialTest {
       return different(
           name + ": spec " + placed(problem) + ", clones " + instances + ", Pacemaker " + theirs);
     }
-    return placed(problem).equals(placed(cib)) ? Outcome.AGREE : Outcome.OTHER_TIE_BREAK;
+    return same ? Outcome.AGREE : Outcome.OTHER_TIE_BREAK;
+  }
+
+  private Map<String, String> pacemakerPlaces(String cib) {
+    try {
+      return CrmSimulate.placement(Files.writeString(folder.resolve("reference.xml"), cib));
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
   /**
    * Returns whether each side reaches the other's placement by breaking its own ties differently.
    * One direction is not enough: a spec that lost a location has a tie where Pacemaker has none.
+   * The CIB must also reach Pacemaker's placement, which shows that its clones were replaced well.
    */
-  private static boolean equalExceptForTies(PlacementProblem spec, PlacementProblem cib) {
-    return reaches(spec, placed(cib)) && reaches(cib, placed(spec));
+  private static boolean differOnlyInTies(PlacementProblem spec, PlacementProblem cib, Map<String, String> theirs) {
+    return reaches(spec, theirs) && reaches(cib, placed(spec)) && reaches(cib, theirs);
   }
 
   private static boolean reaches(PlacementProblem problem, Map<String, String> wanted) {
     return placed(problem).equals(wanted)
-        || TieBreaks.anyMatch(problem, result -> placed(problem, result).equals(wanted));
+        || TieBreaks.anyMatch(problem, result -> comparable(Differential.nodes(result)).equals(wanted));
   }
 
   /**
@@ -228,13 +243,13 @@ class ImportDifferentialTest {
   }
 
   static Map<String, String> placed(PlacementProblem problem) {
-    return placed(problem, Placement.place(problem));
+    return comparable(SpecPlacement.place(problem));
   }
 
-  private static Map<String, String> placed(PlacementProblem problem, PlacementResult result) {
+  /** Returns the nodes of the resources that both sides place, by their plain names. */
+  private static Map<String, String> comparable(Map<String, String> placement) {
     Map<String, String> nodes = new TreeMap<>();
-    SpecPlacement.nodes(problem, result)
-        .forEach((name, node) -> nodes.put(CibVariant.plain(name), node));
+    placement.forEach((name, node) -> nodes.put(CibVariant.plain(name), node));
     // An address is down if one of its two agents is.
     if ("-".equals(nodes.get("x8"))) {
       nodes.put("v8", "-");

@@ -28,7 +28,6 @@ public final class ImportableCib {
   private final RandomXml xml;
   private final List<String> nodes;
   private final boolean symmetric;
-  private boolean clonesRun;
   private final List<String> ends = new ArrayList<>();
   private final List<Placed> placed = new ArrayList<>();
 
@@ -127,7 +126,7 @@ public final class ImportableCib {
    */
   private void placeClones(RegroupedResources regrouped) {
     String text = xml.toString();
-    clonesRun =
+    boolean clonesRun =
         text.contains("-clone' then=")
             && (text.contains("'is-managed' value='false'")
                 || text.contains("'maintenance' value='true'"));
@@ -223,7 +222,6 @@ public final class ImportableCib {
   }
 
   private void started(Placed resource) {
-    boolean unchanged = clonesRun && resource.id().matches("gateway|proxy|cache");
     xml.line(
         """
         <lrm_resource id='%1$s'%2$s><lrm_rsc_op id='%1$s_last_0' operation_key='%1$s_start_0'
@@ -231,6 +229,6 @@ public final class ImportableCib {
          transition-key='1:1:0:12345678-1234-1234-1234-123456789012'/></lrm_resource>
         """
             .formatted(
-                resource.id(), RandomXml.agent(resource.agent()), unchanged ? UNCHANGED : ""));
+                resource.id(), RandomXml.agent(resource.agent()), UNCHANGED));
   }
 }

@@ -73,7 +73,7 @@ final class KeepalivedWeightsTest {
                 imported.problems().toString())
             .spec();
     List<Candidate> nodes = List.of(measured(spec, "a", failedOnA), measured(spec, "b", failedOnB));
-    Policy policy = new Policy(true, false, false, Policy.Quorum.HELD);
+    Policy policy = new Policy(true, false);
     PlacementProblem situation =
         new PlacementProblem(RandomCib.NOW, policy, nodes, List.of(), List.of());
 

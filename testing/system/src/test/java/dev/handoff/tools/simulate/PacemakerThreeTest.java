@@ -21,9 +21,9 @@ class PacemakerThreeTest {
           """
           fencing-enabled | fencing-enabled | web on n1
           in_ccm="true" crmd="online" | in_ccm="1750000000" crmd="1750000001" | web on n1
-          fencing-enabled | fencing-on | web stopped; unknown properties, ignored: fencing-on
-          </resources> | <clone id="c"><primitive id="p" class="lsb" type="p"/></clone></resources> | web on n1, p:0 on n2, p:1 on n1
-          </resources> | <bundle id="a"/><master id="b"><primitive id="p" class="lsb" type="p"/></master></resources> | unsupported: bundle a (containers are not managed; a service may run one); promotable clone b
+          fencing-enabled | fencing-on | unsupported: fencing without a fence device
+          </cluster_property_set> | <nvpair id="x" name="fencing-on" value="1"/></cluster_property_set> | web on n1; unknown properties, ignored: fencing-on
+          </resources> | <bundle id="a"/><master id="b"><primitive id="p" class="lsb" type="p"/></master></resources> | unsupported: bundle a (containers are not managed; a service may run one); clone b
           """)
   void simulatesACibOfPacemakerThree(
       String part, String replacement, String expected, @TempDir Path folder) throws IOException {

@@ -50,11 +50,10 @@ final class RandomCib {
   }
 
   private String document() {
-    boolean quorum = !chance(5);
     line(
         "<cib crm_feature_set=\"3.15.0\" validate-with=\"pacemaker-3.7\" epoch=\"1\""
-            + " num_updates=\"0\" admin_epoch=\"0\" have-quorum=\"%d\" execution-date=\"%d\">"
-                .formatted(quorum ? 1 : 0, NOW.getEpochSecond()));
+            + " num_updates=\"0\" admin_epoch=\"0\" have-quorum=\"1\" execution-date=\"%d\">"
+                .formatted(NOW.getEpochSecond()));
     line("<configuration>");
     config();
     nodeEntries();
@@ -93,13 +92,9 @@ final class RandomCib {
     if (chance(12)) {
       pair("symmetric-cluster", "false");
     }
-    if (chance(3)) {
-      pair("maintenance-mode", "true");
-    }
     if (chance(1)) {
       pair("stop-all-resources", "true");
     }
-    pair("no-quorum-policy", oneOf("stop", "freeze", "ignore"));
     if (chance(5)) {
       pair("node-health-strategy", oneOf("migrate-on-red", "only-green", "custom"));
     }
@@ -114,12 +109,6 @@ final class RandomCib {
       if (chance(8)) {
         pair("standby", "on");
       }
-      if (chance(4)) {
-        pair("maintenance", "true");
-      }
-      if (chance(2)) {
-        pair("shutdown", "1749990000");
-      }
       if (chance(60)) {
         pair("site", oneOf("a", "b"));
       }
@@ -132,7 +121,7 @@ final class RandomCib {
     line("<resources>");
     if (hasTemplate) {
       line("<template id=\"t\" class=\"ocf\" provider=\"heartbeat\" type=\"Dummy\">");
-      meta();
+      meta(false);
       line("<operations>");
       line("<op id=\"t-mon\" name=\"monitor\" interval=\"10s\" on-fail=\"stop\"/>");
       line("<op id=\"t-stop\" name=\"stop\" interval=\"0\" on-fail=\"block\"/>");
@@ -145,21 +134,23 @@ final class RandomCib {
         ends.add(group);
         line("<group id=\"%s\">".formatted(group));
         int members = 1 + random.nextInt(3);
+        // As in a spec, an unmanaged group is one whose members are all unmanaged.
+        boolean unmanaged = chance(8);
         for (int member = 0; member < members; member++) {
-          primitive(oneOf("m", "a", "z") + unit + member, unit);
+          primitive(oneOf("m", "a", "z") + unit + member, unit, unmanaged);
         }
         if (chance(40)) {
-          meta();
+          meta(true);
         }
         line("</group>");
       } else {
-        primitive(oneOf("r", "b", "x") + unit, unit);
+        primitive(oneOf("r", "b", "x") + unit, unit, false);
       }
     }
     line("</resources>");
   }
 
-  private void primitive(String name, int unit) {
+  private void primitive(String name, int unit, boolean unmanaged) {
     ends.add(name);
     String onFail = chance(85) ? "restart" : oneOf("ignore", "block", "stop", "standby", "restart");
     resources.add(new RandomResource(name, unit, onFail));
@@ -170,8 +161,12 @@ final class RandomCib {
                 hasTemplate && chance(40)
                     ? "template=\"t\""
                     : "class=\"ocf\" provider=\"heartbeat\" type=\"Dummy\""));
-    if (chance(50)) {
-      meta();
+    if (unmanaged) {
+      line("<meta_attributes id=\"%s\">".formatted(id("ma")));
+      pair("is-managed", "false");
+      line("</meta_attributes>");
+    } else if (chance(50)) {
+      meta(false);
     }
     line(
         ("<operations><op id=\"%s-mon\" name=\"monitor\" interval=\"10s\" on-fail=\"%s\"/>"
@@ -180,7 +175,7 @@ final class RandomCib {
     line("</primitive>");
   }
 
-  private void meta() {
+  private void meta(boolean ofGroup) {
     line("<meta_attributes id=\"%s\">".formatted(id("ma")));
     if (chance(50)) {
       pair("resource-stickiness", oneOf("0", "1", "5", "50", "100", "INFINITY", "-10"));
@@ -194,7 +189,7 @@ final class RandomCib {
     if (chance(15)) {
       pair("priority", oneOf("1", "5", "10", "-1"));
     }
-    if (chance(8)) {
+    if (!ofGroup && chance(8)) {
       pair("is-managed", "false");
     }
     if (chance(10)) {
@@ -203,7 +198,7 @@ final class RandomCib {
     if (chance(4)) {
       pair("critical", "false");
     }
-    if (chance(2)) {
+    if (!ofGroup && chance(2)) {
       pair("maintenance", "true");
     }
     line("</meta_attributes>");

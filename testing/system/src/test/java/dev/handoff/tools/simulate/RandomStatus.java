@@ -17,7 +17,7 @@ final class RandomStatus {
   private final Map<String, Integer> home = new HashMap<>();
   private int ids;
 
-  /** Whether the current resource's digests are wrong. */
+  /** Whether the current resource's digests are wrong. Placement refuses that where it runs. */
   private boolean changed;
 
   RandomStatus(
@@ -75,7 +75,6 @@ final class RandomStatus {
     }
     StringBuilder history = new StringBuilder();
     for (RandomResource resource : resources) {
-      changed = chance(3);
       history(resource, node, history);
     }
     line("</instance_attributes></transient_attributes>");
@@ -90,6 +89,7 @@ final class RandomStatus {
 
   private void history(RandomResource resource, int node, StringBuilder history) {
     boolean here = home.getOrDefault(resource.name(), NONE) == node;
+    changed = !here && chance(3);
     boolean monitorFailed = here && chance(12);
     boolean stopFailed = here && !monitorFailed && chance(2);
     boolean failedBefore = !monitorFailed && chance(12);

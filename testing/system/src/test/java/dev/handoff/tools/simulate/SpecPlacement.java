@@ -1,5 +1,6 @@
 package dev.handoff.tools.simulate;
 
+import dev.handoff.events.spec.Service;
 import static dev.handoff.tools.simulate.CibVariant.plain;
 
 import dev.handoff.controller.liveness.Evidence;
@@ -40,7 +41,7 @@ final class SpecPlacement {
     Map<String, Member.Observed> seen = new HashMap<>();
     cib.units()
         .forEach(unit -> unit.members().forEach(m -> seen.put(plain(m.name()), m.observed())));
-    List<Unit> units = configured.units().stream().map(unit -> observed(unit, seen)).toList();
+    List<Unit> units = configured.units().stream().map(unit -> observed(spec, unit, seen)).toList();
     List<Candidate> nodes =
         IntStream.range(0, cib.nodes().size())
             .mapToObj(i -> {
@@ -60,7 +61,7 @@ final class SpecPlacement {
   }
 
   /** A service that runs everywhere has its clone's fail-counts, and is active on the owner. */
-  private static Unit observed(Unit unit, Map<String, Member.Observed> seen) {
+  private static Unit observed(ClusterSpec spec, Unit unit, Map<String, Member.Observed> seen) {
     List<String> owner =
         unit.members().stream()
             .flatMap(m -> seen.getOrDefault(plain(m.name()), m.observed()).activeOn().stream())
@@ -68,31 +69,23 @@ final class SpecPlacement {
             .toList();
     List<Member> members = new ArrayList<>();
     for (Member m : unit.members()) {
-      Member.Observed clone = seen.get(m.name() + ":0");
-      members.add(
-          new Member(
-              m.name(),
-              m.settings(),
-              clone == null
-                  ? seen.getOrDefault(plain(m.name()), m.observed())
-                  : new Member.Observed(owner, clone.failCounts(), List.of())));
+      Member.Observed observed = seen.getOrDefault(plain(m.name()), m.observed());
+      members.add(new Member(m.name(), m.settings(),
+          runsEverywhere(spec, m.name()) ? new Member.Observed(owner, observed.failCounts(), List.of()) : observed));
     }
     return new Unit(unit.name(), unit.priority(), members, unit.isGroup());
   }
 
-  /** Returns where the primitives run. Two instances on one node are one process. */
-  static Map<String, String> place(PlacementProblem problem) {
-    return nodes(problem, Placement.place(problem));
+  static boolean runsEverywhere(ClusterSpec spec, String resource) {
+    return spec.groupOf(resource)
+        .flatMap(group -> group.resource(resource))
+        .filter(r -> r instanceof Service s && s.runs() == Service.Runs.EVERYWHERE)
+        .isPresent();
   }
 
-  /** Returns where the primitives run in one result for the problem. */
-  static Map<String, String> nodes(PlacementProblem problem, PlacementResult result) {
-    return CrmSimulate.summary(
-        new Reading.Understood(problem, List.of())
-            .members(result).stream()
-                .map(m -> new MemberPlacement(CloneIndex.withoutNumber(m.member()), m.node()))
-                .distinct()
-                .toList());
+  /** Returns where the primitives run; "-" means stopped. */
+  static Map<String, String> place(PlacementProblem problem) {
+    return Differential.nodes(Placement.place(problem));
   }
 
   /** Returns one beat per node, with the attributes that the spec has probes for. */

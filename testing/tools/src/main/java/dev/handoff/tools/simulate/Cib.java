@@ -40,12 +40,14 @@ record Cib(Element root, Configuration configuration, Instant now, Set<String> r
     return primitives().anyMatch(p -> p.agent().standard().equalsIgnoreCase("stonith"));
   }
 
+  boolean hasOrIgnoresQuorum() {
+    return Values.isTrue(root.get("have-quorum"))
+        || options().value("no-quorum-policy", "").equalsIgnoreCase("ignore");
+  }
+
   /** Returns whether a lost node can be fenced. The simulation assumes that fencing succeeds. */
   boolean fencesLostNodes() {
-    return fencing()
-        && (Values.isTrue(root.get("have-quorum"))
-            || options().value("no-quorum-policy", "").equals("ignore"))
-        && hasFenceDevice();
+    return fencing() && hasOrIgnoresQuorum() && hasFenceDevice();
   }
 
   /** Returns an operation's settings with their defaults; only the defaults for null. */

@@ -27,7 +27,7 @@ record CibConstraints(Cib cib, CibNodes nodes, Resources resources) {
           throw new UnsupportedFeatureException("it names a tag or a template");
         }
         for (ConfiguredConstraint pair : constraint.expandToPairs()) {
-          add(pair.withResourceIds(resources.clones()::redirected), all);
+          add(pair, all);
         }
       } catch (UnsupportedFeatureException e) {
         cib.refuse(constraint.describe() + ": " + e.reason());

@@ -78,12 +78,11 @@ final class CibNodes {
         : isOnline(name, state, leaving))) {
       return Availability.OFFLINE;
     }
-    // Maintenance keeps resources in place. Standby or a shutdown alone would move them.
     if (Values.isTrue(attributes.get("maintenance"))) {
-      return Availability.MAINTENANCE;
+      throw new UnsupportedFeatureException("node %s is in maintenance".formatted(name));
     }
     if (leaving) {
-      return Availability.LEAVING;
+      throw new UnsupportedFeatureException("node %s is shutting down".formatted(name));
     }
     boolean joining =
         cib.fencing()
@@ -144,11 +143,6 @@ final class CibNodes {
   /** Since Pacemaker 2.1.7, the status has the time when a node came up, or 0. */
   private static boolean isUp(String value) {
     return Values.isTrue(value) || value.matches("(?i)online|[1-9][0-9]*");
-  }
-
-  /** Returns the nodes that have a state, in status section order. */
-  List<Candidate> inOrderOfStatus() {
-    return states.keySet().stream().flatMap(name -> Stream.ofNullable(byName.get(name))).toList();
   }
 
   List<Candidate> candidates() {

@@ -13,7 +13,6 @@ import dev.handoff.importer.model.Values;
 import dev.handoff.placement.PlacementConstraint;
 import dev.handoff.placement.PlacementProblem;
 import dev.handoff.placement.Policy;
-import dev.handoff.placement.Policy.Quorum;
 import dev.handoff.placement.Unit;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -68,7 +67,8 @@ public final class CibReader {
     return refusals.isEmpty() ? reading : new Reading.Unsupported(String.join("; ", refusals));
   }
 
-  private static Reading parse(Element root, Instant now, Set<String> refusals)
+  /** Reads as much as it can, and adds each feature that it leaves out to the refusals. */
+  static Reading.Understood parse(Element root, Instant now, Set<String> refusals)
       throws MalformedConfigurationException {
     if (!root.hasName("cib")) {
       throw new MalformedConfigurationException(
@@ -84,8 +84,6 @@ public final class CibReader {
     List<PlacementConstraint> constraints =
         new ArrayList<>(new NodeHealthScores(cib, nodes, resources).constraints());
     constraints.addAll(new CibConstraints(cib, nodes, resources).placementConstraints());
-    constraints.addAll(resources.clones().all());
-    constraints.addAll(resources.unmanagedGroups());
     return new Reading.Understood(
         new PlacementProblem(cib.now(), policy(cib), nodes.candidates(), units, constraints),
         cib.options().values().keySet().stream()
@@ -101,31 +99,18 @@ public final class CibReader {
     if (options.booleanValue("shutdown-lock", false)) {
       cib.refuse("shutdown-lock");
     }
+    if (options.booleanValue("maintenance-mode", false)) {
+      cib.refuse("maintenance-mode");
+    }
     // If fencing is enabled but nothing can fence, Pacemaker manages nothing.
-    boolean fencingUnavailable =
-        cib.fencing() && !cib.hasFenceDevice() && !options.isTrue("have-watchdog");
+    if (cib.fencing() && !cib.hasFenceDevice() && !options.isTrue("have-watchdog")) {
+      cib.refuse("fencing without a fence device");
+    }
+    if (!cib.hasOrIgnoresQuorum()) {
+      cib.refuse("the cluster has no quorum");
+    }
     return new Policy(
         options.booleanValue("symmetric-cluster", true),
-        fencingUnavailable || options.booleanValue("maintenance-mode", false),
-        options.booleanValue("stop-all-resources", false),
-        quorum(cib));
-  }
-
-  private static Quorum quorum(Cib cib) {
-    String policy = cib.options().value("no-quorum-policy", "stop").toLowerCase(Locale.ROOT);
-    if (Values.isTrue(cib.root().get("have-quorum"))) {
-      return Quorum.HELD;
-    }
-    return switch (policy) {
-      case "ignore" -> Quorum.HELD;
-      case "freeze" -> Quorum.LOST_FREEZE;
-      case "suicide", "fence" -> {
-        if (cib.fencing()) {
-          cib.refuse("no-quorum-policy " + policy);
-        }
-        yield Quorum.LOST_STOP;
-      }
-      default -> Quorum.LOST_STOP;
-    };
+        options.booleanValue("stop-all-resources", false));
   }
 }

@@ -9,7 +9,7 @@ import dev.handoff.placement.Member;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A primitive, or one instance of it in a clone.
+ * A primitive with the settings in force.
  *
  * @param maintenance whether it is unmanaged through {@code maintenance}
  */
@@ -21,11 +21,6 @@ record CibResource(
     Agent agent =
         new Agent(entry.get("class", ""), entry.get("provider", ""), entry.get("type", ""));
     return agent.equals(primitive.agent());
-  }
-
-  /** Returns a copy with the name of a clone instance. */
-  CibResource withName(String name) {
-    return new CibResource(name, primitive, settings, maintenance);
   }
 
   /** Returns the configured operation for a key such as {@code web_monitor_10000}, or null. */

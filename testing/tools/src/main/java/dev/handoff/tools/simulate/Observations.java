@@ -38,38 +38,30 @@ final class Observations {
   List<Unit> units() throws MalformedConfigurationException {
     List<Unit> units = new ArrayList<>();
     for (Resources.Root root : resources.roots()) {
-      PlacementConstraint.Clone clone = resources.clones().get(root.id());
-      cib.attempt(() ->
-          units.addAll(
-              clone == null
-                  ? List.of(unit(root, ""))
-                  : new CloneInstances(this, root, clone).units(nodes)));
+      cib.attempt(() -> units.add(unit(root)));
     }
     return units;
   }
 
-  /**
-   * Builds the unit of a root or, with a suffix such as {@code :0}, of a unique clone's instance.
-   */
-  Unit unit(Resources.Root root, String suffix)
+  private Unit unit(Resources.Root root)
       throws MalformedConfigurationException, UnsupportedFeatureException {
     List<Member> members = new ArrayList<>();
     for (CibResource resource : root.members()) {
-      members.add(member(resource.withName(resource.id() + suffix), nodes.candidates()));
+      members.add(member(resource));
     }
-    return new Unit(root.id() + suffix, root.priority(), members, root.group());
+    return new Unit(root.id(), root.priority(), members, root.group());
   }
 
-  /** Returns a resource with its history on the given nodes. */
-  Member member(CibResource resource, List<Candidate> on)
+  /** Returns a resource with its history. */
+  private Member member(CibResource resource)
       throws MalformedConfigurationException, UnsupportedFeatureException {
     Member.Settings settings = resource.settings();
     Duration timeout = settings.meta().failureTimeout();
     List<FailCount> counts = new ArrayList<>(failCounts.of(resource.id()));
     List<String> activeOn = new ArrayList<>();
     List<Failure> failures = new ArrayList<>();
-    boolean managed = settings.managed() && !cib.options().booleanValue("maintenance-mode", false);
-    for (Candidate node : on) {
+    boolean managed = settings.managed();
+    for (Candidate node : nodes.candidates()) {
       List<Element> operations = operations(node.name(), resource.id());
       if (operations.isEmpty() || isSafelyDown(node, managed)) {
         continue;
@@ -95,14 +87,16 @@ final class Observations {
           "resource %s is active on several nodes: %s".formatted(resource.id(), activeOn));
     }
     if (timeout.isZero() || isBlockedByFailure(resource, counts)) {
-      settings = settings.withMeta(withoutTimeout(settings.meta()));
+      settings = withoutTimeout(settings);
     }
     return new Member(resource.id(), settings, new Observed(activeOn, counts, failures));
   }
 
-  private static Meta withoutTimeout(Meta meta) {
-    return new Meta(
-        meta.priority(), meta.resourceStickiness(), meta.migrationThreshold(), Duration.ZERO);
+  private static Member.Settings withoutTimeout(Member.Settings settings) {
+    Meta meta = settings.meta();
+    return new Member.Settings(
+        new Meta(meta.priority(), meta.resourceStickiness(), meta.migrationThreshold(), Duration.ZERO),
+        settings.managed(), settings.targetRole(), settings.critical(), settings.stay());
   }
 
   /** Returns whether an operation with on-fail=block has failed on a node with a fail-count. */
@@ -123,17 +117,6 @@ final class Observations {
     return false;
   }
 
-  /**
-   * A failed resource is recovered when maintenance ends, and resources ordered after it wait. They
-   * do not wait for a permanently unmanaged one.
-   */
-  private boolean isInMaintenance(CibResource resource, Candidate node)
-      throws MalformedConfigurationException {
-    return resource.maintenance()
-        || node.availability() == Availability.MAINTENANCE
-        || cib.options().booleanValue("maintenance-mode", false);
-  }
-
   private boolean isOtherAgent(CibResource resource, Candidate node) {
     return entries(node.name()).stream()
         .anyMatch(e -> resource.id().equals(e.get("id")) && !resource.hasAgentOf(e));
@@ -148,7 +131,7 @@ final class Observations {
     return List.of();
   }
 
-  List<Element> entries(String node) {
+  private List<Element> entries(String node) {
     Element state = nodes.state(node);
     Element lrm = state == null ? null : state.findChild("lrm");
     Element list = lrm == null ? null : lrm.findChild("lrm_resources");
@@ -160,13 +143,11 @@ final class Observations {
    * they would count as load.
    */
   private void refuseOrphans() throws MalformedConfigurationException, UnsupportedFeatureException {
-    boolean stopped =
-        cib.isOn("stop-removed-resources")
-            && !cib.options().booleanValue("maintenance-mode", false);
+    boolean stopped = cib.isOn("stop-removed-resources");
     for (Candidate node : nodes.candidates()) {
       for (Element entry : entries(node.name())) {
         String id = entry.get("id", "");
-        String name = CloneIndex.withoutNumber(id);
+        String name = id.replaceFirst(":[0-9]+$", "");
         boolean orphan = cib.primitives().noneMatch(p -> p.id().equals(id) || p.id().equals(name));
         if (orphan && !entry.children("lrm_rsc_op").isEmpty()) {
           if (!stopped || (cib.fencing() && isFailed(entry))) {
@@ -192,9 +173,11 @@ final class Observations {
       throws MalformedConfigurationException, UnsupportedFeatureException {
     List<Failure> failures = new ArrayList<>();
     if (history.isActive() && (history.needsRestart() || isOtherAgent(resource, node))) {
-      failures.add(new Failure(node.name(), Reaction.RESTART));
+      throw new UnsupportedFeatureException(
+"resource %s has changed, and must be restarted".formatted(resource.id()));
     }
-    if (history.needsRecovery() && (managed || isInMaintenance(resource, node))) {
+    // A failed resource is recovered when maintenance ends, and resources ordered after it wait. They do not wait for a permanently unmanaged one.
+    if (history.needsRecovery() && (managed || resource.maintenance())) {
       failures.add(new Failure(node.name(), Reaction.RECOVER));
     }
     for (Reaction reaction : history.reactions()) {

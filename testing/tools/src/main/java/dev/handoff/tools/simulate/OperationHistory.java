@@ -241,20 +241,16 @@ final class OperationHistory {
     return new Outcome(rc, status);
   }
 
-  /** A stop that can never succeed pins the resource, regardless of later operations. */
+  /** In Pacemaker, a stop that can never succeed pins the resource despite later operations. */
   private Status hard(Operation op) throws UnsupportedFeatureException {
     if (op.task().equals("stop")) {
-      refuseFencing();
-      persistent.add(Reaction.STUCK);
+      throw failedStop();
     }
     return Status.ERROR_HARD;
   }
 
-  private void refuseFencing() throws UnsupportedFeatureException {
-    if (cib.fencing()) {
-      throw new UnsupportedFeatureException(
-          "a failed stop of resource %s".formatted(resource.id()));
-    }
+  private UnsupportedFeatureException failedStop() {
+    return new UnsupportedFeatureException("a failed stop of resource " + resource.id());
   }
 
   private void succeed(Operation op, int rc) {
@@ -296,7 +292,9 @@ final class OperationHistory {
       persistent.add(Reaction.STOP);
     }
     if (op.task().equals("stop")) {
-      refuseFencing();
+      if (cib.fencing()) {
+throw failedStop();
+}
       persistent.add(Reaction.BAN);
     }
     active = !(op.isProbe() && outcome.rc() == NOT_INSTALLED);

@@ -18,24 +18,9 @@ public sealed interface Reading {
    * @param unknownProperties cluster properties that are not known and so have no effect
    */
   record Understood(PlacementProblem problem, List<String> unknownProperties) implements Reading {
-    /**
-     * Places the primitives. The instances of a clone are called {@code id:0}, {@code id:1} and so
-     * on.
-     */
+    /** Places the primitives. */
     public List<MemberPlacement> place() {
-      return members(Placement.place(problem));
-    }
-
-    List<MemberPlacement> members(PlacementResult result) {
-      Set<String> clones =
-          problem.constraints().stream()
-              .filter(PlacementConstraint.Clone.class::isInstance)
-              .map(PlacementConstraint::id)
-              .collect(Collectors.toSet());
-      return result.units().stream()
-          .filter(unit -> !clones.contains(unit.unit()))
-          .flatMap(unit -> unit.members().stream())
-          .toList();
+      return Placement.place(problem).units().stream().flatMap(unit -> unit.members().stream()).toList();
     }
   }
 

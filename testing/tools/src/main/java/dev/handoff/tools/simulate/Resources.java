@@ -18,41 +18,33 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Primitives, groups and clones with the meta-attributes in force. */
+/** Primitives and groups with the meta-attributes in force. */
 final class Resources {
 
-  /** A clone, a group, or a standalone primitive. A clone has the members of one instance. */
+  /** A group, or a standalone primitive. */
   record Root(String id, int priority, List<CibResource> members, boolean group) {}
 
   private final Settings defaults;
   private final List<Root> roots = new ArrayList<>();
   private final Map<String, EffectiveMeta> metas = new HashMap<>();
-  private final CloneIndex clones;
+  private final Cib cib;
 
   Resources(Cib cib) throws MalformedConfigurationException {
     this.defaults = cib.configuration().defaults().meta();
-    this.clones = new CloneIndex(cib);
+    this.cib = cib;
     for (Entry entry : cib.configuration().resources()) {
-      cib.attempt(() -> roots.add(root(entry, Settings.NONE)));
+      cib.attempt(() -> roots.add(root(entry)));
     }
   }
 
-  private Root root(Entry entry, Settings inherited)
-      throws MalformedConfigurationException, UnsupportedFeatureException {
-    Settings own = entry.meta().withDefaults(inherited);
-    EffectiveMeta meta = declare(entry, inherited);
+  private Root root(Entry entry) throws MalformedConfigurationException, UnsupportedFeatureException {
+    EffectiveMeta meta = declare(entry, Settings.NONE);
     int priority = meta.score("priority").value();
     return switch (entry) {
       case Entry.Primitive primitive ->
-          new Root(entry.id(), priority, List.of(resource(primitive, meta, false)), false);
-      case Entry.Group group -> new Root(entry.id(), priority, members(group, own), true);
-      case Entry.Clone clone -> {
-        clones.add(clone, meta.settings());
-        Settings sticky = Settings.of(Map.of("resource-stickiness", "1"), clone.line());
-        Root instance =
-            root(clone.clonedEntry(), meta.settings().without("ordered").withDefaults(sticky));
-        yield new Root(entry.id(), priority, instance.members(), instance.group());
-      }
+          new Root(entry.id(), priority, List.of(resource(primitive, meta)), false);
+      case Entry.Group group -> new Root(entry.id(), priority, members(group), true);
+      case Entry.Clone clone -> throw new UnsupportedFeatureException("clone " + clone.id());
     };
   }
 
@@ -66,23 +58,26 @@ final class Resources {
     return meta;
   }
 
-  private List<CibResource> members(Entry.Group group, Settings meta)
+  private List<CibResource> members(Entry.Group group)
       throws MalformedConfigurationException, UnsupportedFeatureException {
     for (String flag : List.of("ordered", "collocated")) {
-      if (!meta.booleanValue(flag, true)) {
+      if (!group.meta().booleanValue(flag, true)) {
         throw new UnsupportedFeatureException("group %s with %s=false".formatted(group.id(), flag));
       }
     }
-    // Pacemaker pins an unmanaged group to its node, including the members that are managed.
-    boolean pinned = !new EffectiveMeta(group.id(), meta).isManaged();
+    // Pacemaker pins such a group to its node, and skips the steps that wait for the whole group.
+    // Placement knows only unmanaged members.
+    if (!meta(group.id()).isManaged()) {
+      cib.refuse("unmanaged group " + group.id());
+    }
     List<CibResource> members = new ArrayList<>();
     for (Entry.Primitive member : group.members()) {
-      members.add(resource(member, declare(member, meta), pinned));
+      members.add(resource(member, declare(member, group.meta())));
     }
     return members;
   }
 
-  private static CibResource resource(Entry.Primitive primitive, EffectiveMeta meta, boolean pinned)
+  private static CibResource resource(Entry.Primitive primitive, EffectiveMeta meta)
       throws MalformedConfigurationException, UnsupportedFeatureException {
     String id = primitive.id();
     if (primitive.agent().equals(Agent.parse("remote"))) {
@@ -104,7 +99,7 @@ final class Resources {
     Meta scores =
         new Meta(
             meta.score("priority").value(),
-            pinned && meta.isManaged() ? Score.INFINITY : meta.score("resource-stickiness"),
+            meta.score("resource-stickiness"),
             meta.migrationThreshold(),
             Duration.ofSeconds(timeout.toSeconds()));
     TargetRole role = meta.isStopped() ? TargetRole.STOPPED : TargetRole.STARTED;
@@ -113,29 +108,12 @@ final class Resources {
     return new CibResource(id, primitive, settings, meta.settings().isTrue("maintenance"));
   }
 
-  List<PlacementConstraint> unmanagedGroups() throws MalformedConfigurationException {
-    List<PlacementConstraint> groups = new ArrayList<>();
-    for (Root root : roots) {
-      if (root.group()
-          && !meta(root.id()).isManaged()
-          && clones.all().stream().noneMatch(clone -> clone.id().equals(root.id()))) {
-        groups.add(new PlacementConstraint.UnmanagedGroup(root.id()));
-      }
-    }
-    return groups;
-  }
-
-  CloneIndex clones() {
-    return clones;
-  }
-
   List<Root> roots() {
     return roots;
   }
 
-  /** Returns whether a resource or an instance of a clone has this id. */
   boolean has(String id) {
-    return metas.containsKey(CloneIndex.withoutNumber(id)) || metas.containsKey(id);
+    return metas.containsKey(id);
   }
 
   EffectiveMeta meta(String id) {
