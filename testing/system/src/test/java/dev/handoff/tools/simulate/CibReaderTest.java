@@ -179,10 +179,12 @@ class CibReaderTest {
   @Test
   void reportsLostQuorumUnlessItIsIgnored() {
     String lost = HEALTHY.replace("have-quorum=\"1\"", "have-quorum=\"0\"");
-    String ignore = "<nvpair id='q' name='no-quorum-policy' value='ignore'/></cluster_property_set>";
+    String ignore =
+        "<nvpair id='q' name='no-quorum-policy' value='ignore'/></cluster_property_set>";
 
     assertEquals("the cluster has no quorum", unsupported(lost));
-    assertEquals(Map.of("r", "n2"), Differential.ours(lost.replace("</cluster_property_set>", ignore)));
+    assertEquals(
+        Map.of("r", "n2"), Differential.ours(lost.replace("</cluster_property_set>", ignore)));
   }
 
   @ParameterizedTest
@@ -194,7 +196,8 @@ class CibReaderTest {
     String node =
         "uname='n1'><instance_attributes id='a'><nvpair id='v' name='%s' value='%s'/></instance_attributes></node>";
 
-    assertEquals(why, unsupported(HEALTHY.replace("uname=\"n1\"/>", node.formatted(attribute, value))));
+    assertEquals(
+        why, unsupported(HEALTHY.replace("uname=\"n1\"/>", node.formatted(attribute, value))));
   }
 
   @ParameterizedTest
@@ -209,7 +212,8 @@ class CibReaderTest {
         <lrm_rsc_op id="r_last_0" operation="%s" interval="0" rc-code="%d" op-status="0" op-digest="0"
           call-id="1" transition-key="1:1:0:12345678-1234-1234-1234-123456789012"/>
         </lrm_resource></lrm_resources></lrm></node_state>
-        """.formatted(operation, rc);
+        """
+            .formatted(operation, rc);
 
     assertEquals(why, unsupported(HEALTHY.replaceFirst("(<node_state [^>]*)/>", "$1" + history)));
   }

@@ -1,9 +1,7 @@
 package dev.handoff.tools.simulate;
 
-import dev.handoff.events.spec.GroupSpec.TargetRole;
-import java.util.function.Supplier;
 import dev.handoff.events.spec.ClusterSpec;
-import dev.handoff.events.spec.Service;
+import dev.handoff.events.spec.GroupSpec.TargetRole;
 import dev.handoff.placement.Candidate;
 import dev.handoff.placement.Candidate.Availability;
 import dev.handoff.placement.Member;
@@ -16,6 +14,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Supplier;
 
 /**
  * Compares the clones of a random cluster node by node. In a spec they run on every node that is
@@ -27,7 +26,11 @@ import java.util.Set;
  * @param theirsUnordered supplies the same without the orders that the cloned services wait for
  */
 record CloneComparison(
-    ClusterSpec spec, PlacementProblem problem, PlacementProblem cib, Map<String, String> theirs, Supplier<Map<String, String>> theirsUnordered) {
+    ClusterSpec spec,
+    PlacementProblem problem,
+    PlacementProblem cib,
+    Map<String, String> theirs,
+    Supplier<Map<String, String>> theirsUnordered) {
   /** The result for one cloned primitive on one node. */
   enum Instance {
     EQUAL,
@@ -107,23 +110,25 @@ record CloneComparison(
     List<Unit> services =
         members(problem).stream()
             .filter(m -> m.name().matches("proxy|cache"))
-.map(CloneComparison::alone)
+            .map(CloneComparison::alone)
             .toList();
     return Placement.place(
             new PlacementProblem(
-                problem.now(),
-                new Policy(true, false),
-                List.of(node),
-                services,
-                List.of()))
+                problem.now(), new Policy(true, false), List.of(node), services, List.of()))
         .units()
         .stream()
         .anyMatch(unit -> !unit.isFullyPlaced());
   }
 
   private static Unit alone(Member service) {
-    var settings = new Member.Settings(service.settings().meta(), true, TargetRole.STARTED, true, Member.Stay.FREE);
-    return new Unit(service.name(), 0, List.of(new Member(service.name(), settings, service.observed())), false);
+    var settings =
+        new Member.Settings(
+            service.settings().meta(), true, TargetRole.STARTED, true, Member.Stay.FREE);
+    return new Unit(
+        service.name(),
+        0,
+        List.of(new Member(service.name(), settings, service.observed())),
+        false);
   }
 
   private boolean lacksPrimary(Candidate node) {

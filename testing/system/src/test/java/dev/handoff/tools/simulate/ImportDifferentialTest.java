@@ -1,7 +1,5 @@
 package dev.handoff.tools.simulate;
 
-import java.io.UncheckedIOException;
-import java.util.TreeSet;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -13,9 +11,7 @@ import dev.handoff.importer.ImportCommand;
 import dev.handoff.importer.cib.Element;
 import dev.handoff.importer.cib.XmlTree;
 import dev.handoff.importer.model.MalformedConfigurationException;
-import dev.handoff.placement.Placement;
 import dev.handoff.placement.PlacementProblem;
-import dev.handoff.placement.PlacementResult;
 import dev.handoff.placement.TieBreaks;
 import dev.handoff.testing.Requires;
 import dev.handoff.testing.Tool;
@@ -23,6 +19,7 @@ import dev.handoff.tools.simulate.CloneComparison.Instance;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -30,6 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -39,8 +37,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
 
 /**
- * Places random clusters three times: by crm_simulate, as a CIB {@link WithoutClones}, and as the imported spec. For more
- * of them: {@code -Dhandoff.import-differential=FIRST:COUNT}.
+ * Places random clusters three times: by crm_simulate, as a CIB {@link WithoutClones}, and as the
+ * imported spec. For more of them: {@code -Dhandoff.import-differential=FIRST:COUNT}.
  */
 @Requires(Tool.CRM_SIMULATE)
 class ImportDifferentialTest {
@@ -130,19 +128,27 @@ class ImportDifferentialTest {
         613, 1949, 2526, 3152, 4041, 4499, 5165, 5202, 5550, 5719, 5834, 5950, 7484, 8377, 13184,
         14022, 1003250, 1004059, 1009390, 1010386
       })
-  void rareSeedsHaveNoUnmarkedDifference(long seed) throws IOException, MalformedConfigurationException {
+  void rareSeedsHaveNoUnmarkedDifference(long seed)
+      throws IOException, MalformedConfigurationException {
     CrmSimulate.checkVersion();
     compare("seed " + seed, CibVariant.of(seed));
     assertEquals(List.of(), differences);
   }
 
-  private Outcome compare(String name, CibVariant variant) throws IOException, MalformedConfigurationException {
+  private Outcome compare(String name, CibVariant variant)
+      throws IOException, MalformedConfigurationException {
     Map<String, String> theirs = pacemakerPlaces(variant.reference());
     Set<String> refusals = new TreeSet<>();
     PlacementProblem cib =
-        CibReader.parse(XmlTree.read(WithoutClones.of(variant.simulated(), theirs)), RandomCib.NOW, refusals).problem();
+        CibReader.parse(
+                XmlTree.read(WithoutClones.of(variant.simulated(), theirs)),
+                RandomCib.NOW,
+                refusals)
+            .problem();
     // A spec can have an unmanaged group, so the import of one is compared, but not the CIB.
-    assertTrue(refusals.stream().allMatch(why -> why.startsWith("unmanaged group ")), name + ": " + refusals);
+    assertTrue(
+        refusals.stream().allMatch(why -> why.startsWith("unmanaged group ")),
+        name + ": " + refusals);
     StringWriter text = new StringWriter();
     Path file = Files.writeString(folder.resolve("cib.xml"), variant.imported());
     boolean complete = runImport(name, file, text);
@@ -157,12 +163,14 @@ class ImportDifferentialTest {
             .spec();
     PlacementProblem problem = SpecPlacement.of(spec, cib);
     boolean same = placed(problem).equals(comparable(theirs));
-boolean equal = same || differOnlyInTies(problem, cib, comparable(theirs));
+    boolean equal = same || differOnlyInTies(problem, cib, comparable(theirs));
     if (!complete) {
       return equal ? Outcome.LOSS_AND_AGREE : Outcome.LOSS_AND_OTHER_PLACEMENT;
     }
-    String unordered = variant.reference().replaceAll("<rsc_order [^>]*then='proxy-clone'[^>]*/>", "");
-    Set<Instance> instances = new CloneComparison(spec, problem, cib, theirs, () -> pacemakerPlaces(unordered)).results();
+    String unordered =
+        variant.reference().replaceAll("<rsc_order [^>]*then='proxy-clone'[^>]*/>", "");
+    Set<Instance> instances =
+        new CloneComparison(spec, problem, cib, theirs, () -> pacemakerPlaces(unordered)).results();
     instances.remove(Instance.EQUAL);
     count(
         instances.isEmpty() ? Stream.of("ALL_EQUAL") : instances.stream().map(Instance::name),
@@ -187,13 +195,15 @@ boolean equal = same || differOnlyInTies(problem, cib, comparable(theirs));
    * One direction is not enough: a spec that lost a location has a tie where Pacemaker has none.
    * The CIB must also reach Pacemaker's placement, which shows that its clones were replaced well.
    */
-  private static boolean differOnlyInTies(PlacementProblem spec, PlacementProblem cib, Map<String, String> theirs) {
+  private static boolean differOnlyInTies(
+      PlacementProblem spec, PlacementProblem cib, Map<String, String> theirs) {
     return reaches(spec, theirs) && reaches(cib, placed(spec)) && reaches(cib, theirs);
   }
 
   private static boolean reaches(PlacementProblem problem, Map<String, String> wanted) {
     return placed(problem).equals(wanted)
-        || TieBreaks.anyMatch(problem, result -> comparable(Differential.nodes(result)).equals(wanted));
+        || TieBreaks.anyMatch(
+            problem, result -> comparable(Differential.nodes(result)).equals(wanted));
   }
 
   /**

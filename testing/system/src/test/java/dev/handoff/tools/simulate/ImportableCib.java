@@ -228,7 +228,6 @@ public final class ImportableCib {
          operation='start'%3$s interval='0' call-id='1' rc-code='0' op-status='0'
          transition-key='1:1:0:12345678-1234-1234-1234-123456789012'/></lrm_resource>
         """
-            .formatted(
-                resource.id(), RandomXml.agent(resource.agent()), UNCHANGED));
+            .formatted(resource.id(), RandomXml.agent(resource.agent()), UNCHANGED));
   }
 }

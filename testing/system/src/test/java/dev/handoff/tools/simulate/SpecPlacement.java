@@ -1,6 +1,5 @@
 package dev.handoff.tools.simulate;
 
-import dev.handoff.events.spec.Service;
 import static dev.handoff.tools.simulate.CibVariant.plain;
 
 import dev.handoff.controller.liveness.Evidence;
@@ -11,13 +10,12 @@ import dev.handoff.controller.selection.PlacementPreview;
 import dev.handoff.events.Beat;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.Probe;
+import dev.handoff.events.spec.Service;
 import dev.handoff.placement.Candidate;
 import dev.handoff.placement.Member;
 import dev.handoff.placement.Placement;
 import dev.handoff.placement.PlacementConstraint;
 import dev.handoff.placement.PlacementProblem;
-import dev.handoff.placement.PlacementResult;
-import dev.handoff.placement.PlacementResult.MemberPlacement;
 import dev.handoff.placement.Unit;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -70,8 +68,13 @@ final class SpecPlacement {
     List<Member> members = new ArrayList<>();
     for (Member m : unit.members()) {
       Member.Observed observed = seen.getOrDefault(plain(m.name()), m.observed());
-      members.add(new Member(m.name(), m.settings(),
-          runsEverywhere(spec, m.name()) ? new Member.Observed(owner, observed.failCounts(), List.of()) : observed));
+      members.add(
+          new Member(
+              m.name(),
+              m.settings(),
+              runsEverywhere(spec, m.name())
+                  ? new Member.Observed(owner, observed.failCounts(), List.of())
+                  : observed));
     }
     return new Unit(unit.name(), unit.priority(), members, unit.isGroup());
   }

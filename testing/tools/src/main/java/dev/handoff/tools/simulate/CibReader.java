@@ -9,7 +9,6 @@ import dev.handoff.importer.model.Configuration;
 import dev.handoff.importer.model.IgnoredSetting.Effect;
 import dev.handoff.importer.model.MalformedConfigurationException;
 import dev.handoff.importer.model.Settings;
-import dev.handoff.importer.model.Values;
 import dev.handoff.placement.PlacementConstraint;
 import dev.handoff.placement.PlacementProblem;
 import dev.handoff.placement.Policy;
@@ -21,7 +20,6 @@ import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Set;
 
 /**

@@ -12,7 +12,6 @@ import dev.handoff.placement.Member.FailCount;
 import dev.handoff.placement.Member.Failure;
 import dev.handoff.placement.Member.Observed;
 import dev.handoff.placement.Member.Reaction;
-import dev.handoff.placement.PlacementConstraint;
 import dev.handoff.placement.Unit;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -95,8 +94,12 @@ final class Observations {
   private static Member.Settings withoutTimeout(Member.Settings settings) {
     Meta meta = settings.meta();
     return new Member.Settings(
-        new Meta(meta.priority(), meta.resourceStickiness(), meta.migrationThreshold(), Duration.ZERO),
-        settings.managed(), settings.targetRole(), settings.critical(), settings.stay());
+        new Meta(
+            meta.priority(), meta.resourceStickiness(), meta.migrationThreshold(), Duration.ZERO),
+        settings.managed(),
+        settings.targetRole(),
+        settings.critical(),
+        settings.stay());
   }
 
   /** Returns whether an operation with on-fail=block has failed on a node with a fail-count. */
@@ -174,9 +177,10 @@ final class Observations {
     List<Failure> failures = new ArrayList<>();
     if (history.isActive() && (history.needsRestart() || isOtherAgent(resource, node))) {
       throw new UnsupportedFeatureException(
-"resource %s has changed, and must be restarted".formatted(resource.id()));
+          "resource %s has changed, and must be restarted".formatted(resource.id()));
     }
-    // A failed resource is recovered when maintenance ends, and resources ordered after it wait. They do not wait for a permanently unmanaged one.
+    // A failed resource is recovered when maintenance ends, and resources ordered after it wait.
+    // They do not wait for a permanently unmanaged one.
     if (history.needsRecovery() && (managed || resource.maintenance())) {
       failures.add(new Failure(node.name(), Reaction.RECOVER));
     }

@@ -293,8 +293,8 @@ final class OperationHistory {
     }
     if (op.task().equals("stop")) {
       if (cib.fencing()) {
-throw failedStop();
-}
+        throw failedStop();
+      }
       persistent.add(Reaction.BAN);
     }
     active = !(op.isProbe() && outcome.rc() == NOT_INSTALLED);

@@ -1,13 +1,9 @@
 package dev.handoff.tools.simulate;
 
 import dev.handoff.placement.Placement;
-import dev.handoff.placement.PlacementConstraint;
 import dev.handoff.placement.PlacementProblem;
-import dev.handoff.placement.PlacementResult;
 import dev.handoff.placement.PlacementResult.MemberPlacement;
 import java.util.List;
-import java.util.Set;
-import java.util.stream.Collectors;
 
 /** The result of reading a CIB. */
 public sealed interface Reading {
@@ -20,7 +16,9 @@ public sealed interface Reading {
   record Understood(PlacementProblem problem, List<String> unknownProperties) implements Reading {
     /** Places the primitives. */
     public List<MemberPlacement> place() {
-      return Placement.place(problem).units().stream().flatMap(unit -> unit.members().stream()).toList();
+      return Placement.place(problem).units().stream()
+          .flatMap(unit -> unit.members().stream())
+          .toList();
     }
   }
 

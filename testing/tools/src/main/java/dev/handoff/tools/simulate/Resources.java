@@ -2,7 +2,6 @@ package dev.handoff.tools.simulate;
 
 import dev.handoff.events.spec.GroupSpec.TargetRole;
 import dev.handoff.events.spec.Meta;
-import dev.handoff.events.spec.Score;
 import dev.handoff.importer.model.Agent;
 import dev.handoff.importer.model.EffectiveMeta;
 import dev.handoff.importer.model.Entry;
@@ -11,7 +10,6 @@ import dev.handoff.importer.model.Settings;
 import dev.handoff.importer.model.UnsupportedFeatureException;
 import dev.handoff.importer.model.Values;
 import dev.handoff.placement.Member;
-import dev.handoff.placement.PlacementConstraint;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -37,7 +35,8 @@ final class Resources {
     }
   }
 
-  private Root root(Entry entry) throws MalformedConfigurationException, UnsupportedFeatureException {
+  private Root root(Entry entry)
+      throws MalformedConfigurationException, UnsupportedFeatureException {
     EffectiveMeta meta = declare(entry, Settings.NONE);
     int priority = meta.score("priority").value();
     return switch (entry) {
