@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.handoff.commands.SimulatedAccount.Result;
 import dev.handoff.commands.installation.InvocationResult;
 import dev.handoff.controller.SimulatedCluster;
+import dev.handoff.controller.TestRecords;
 import dev.handoff.controller.evaluation.Operator;
 import dev.handoff.controller.port.ClusterStore.Reading;
 import dev.handoff.controller.record.ClusterRecord;
@@ -256,7 +257,7 @@ final class ChangingCommandsTest {
     account.network =
         _ -> {
           new Operator(account.cluster(SHOP).ports())
-              .run("shop", OperatorCommand.Move.ordinary("web", "node-b", null));
+              .run("shop", TestRecords.move("web", "node-b", null));
           IntStream.range(0, 5).forEach(_ -> account.cluster(SHOP).passABeat());
           return new InvocationResult.Busy("too many requests");
         };

@@ -6,6 +6,7 @@ import dev.handoff.commands.drill.Drill;
 import dev.handoff.config.SpecReader;
 import dev.handoff.config.SpecResult;
 import dev.handoff.controller.SimulatedCluster;
+import dev.handoff.controller.TestRecords;
 import dev.handoff.events.OperatorCommand;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.ui.dashboard.SimulatedClient;
@@ -49,7 +50,7 @@ final class DrillTargetTest {
 
     String chosen = new Drill(client, cluster.ports().time(), _ -> {}).prepare("web", null).to();
 
-    client.operate(OperatorCommand.Move.ordinary("web", null, null));
+    client.operate(TestRecords.move("web", null, null));
     cluster.passAMinute();
     assertEquals(best, client.record().group("web").owner());
     assertEquals(best, chosen);

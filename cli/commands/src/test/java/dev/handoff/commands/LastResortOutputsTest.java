@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.handoff.commands.drill.Drill;
 import dev.handoff.controller.SimulatedCluster;
+import dev.handoff.controller.TestRecords;
 import dev.handoff.controller.evaluation.Evaluation;
 import dev.handoff.controller.evaluation.Trigger;
 import dev.handoff.events.OperatorCommand;
@@ -35,9 +36,8 @@ final class LastResortOutputsTest {
           case "status" ->
               String.join(" ", StatusText.lines(client.status())).replaceAll("\\s+", " ");
           case "explain" -> String.join(" ", ExplanationText.renderLines(client.explain("web")));
-          case "move" -> client.operate(OperatorCommand.Move.ordinary("web", null, null));
-          case "move node-b" ->
-              client.operate(OperatorCommand.Move.ordinary("web", "node-b", null));
+          case "move" -> client.operate(TestRecords.move("web", null, null));
+          case "move node-b" -> client.operate(TestRecords.move("web", "node-b", null));
           case "drill" ->
               String.valueOf(
                   assertThrows(
@@ -65,7 +65,7 @@ final class LastResortOutputsTest {
   @Test
   void aCleanupFreesItForASwitchover() throws ClusterClientException {
     client.operate(new OperatorCommand.Cleanup("web", "node-b"));
-    client.operate(OperatorCommand.Move.ordinary("web", "node-b", null));
+    client.operate(TestRecords.move("web", "node-b", null));
     cluster.passAMinute();
 
     assertEquals("node-b", client.record().group("web").owner());

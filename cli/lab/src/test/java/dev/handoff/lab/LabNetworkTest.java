@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import dev.handoff.config.SpecReader;
 import dev.handoff.config.SpecResult;
 import dev.handoff.controller.port.Addresses;
+import dev.handoff.controller.port.Samples;
 import dev.handoff.events.spec.Address;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.lab.node.DemoDatabases;
@@ -103,7 +104,9 @@ final class LabNetworkTest {
       await(cloud.looked);
       Thread moving =
           Thread.ofPlatform()
-              .start(() -> network.move(SPEC, addresses, SPEC.node("b").orElseThrow(), () -> true));
+              .start(() ->
+                  network.move(
+                      SPEC, Samples.moves(addresses, SPEC.node("b").orElseThrow()), () -> true));
       Awaitility.await("the move waits for the look")
           .until(() -> !moving.isAlive() || moving.getState() == Thread.State.BLOCKED);
       cloud.goOn.countDown();

@@ -103,12 +103,7 @@ public sealed interface OperatorCommand {
       @Nullable Lifetime lifetime,
       @Nullable Boolean drill,
       @OmittedIfFalse boolean agreed)
-      implements OperatorCommand {
-    /** Returns a move that is not part of a drill, without consent to stop another group. */
-    public static Move ordinary(String group, @Nullable String node, @Nullable Lifetime lifetime) {
-      return new Move(group, node, lifetime, null, false);
-    }
-  }
+      implements OperatorCommand {}
 
   /**
    * Bans a group from a node, by default its current one.

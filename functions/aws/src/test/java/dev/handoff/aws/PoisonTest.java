@@ -152,7 +152,7 @@ class PoisonTest {
     return List.of(
         operation(OperatorCommand.Apply.ofSpec(Samples.spec("web", 2))),
         operation(OperatorCommand.Apply.ofSpec(Samples.spec("web", 3))),
-        operation(OperatorCommand.Move.ordinary("front", "n2", FIVE_MINUTES)),
+        operation(TestRecords.move("front", "n2", FIVE_MINUTES)),
         operation(TestRecords.ban("front", "n1", FIVE_MINUTES)),
         operation(new OperatorCommand.Cleanup("front", null)),
         operation(new OperatorCommand.Destroy(null)));

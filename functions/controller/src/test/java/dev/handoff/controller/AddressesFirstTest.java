@@ -35,7 +35,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * The only exclusive part is an address on the interface, so node-a serves until that has moved.
  */
 class AddressesFirstTest {
-  private static final OperatorCommand MOVE = OperatorCommand.Move.ordinary("web", "node-b", null);
+  private static final OperatorCommand MOVE = TestRecords.move("web", "node-b", null);
   private static final Address IP = Address.PrivateIp.inboundOnly("ip", "10.0.0.50", 24);
   private static final Service PROXY = Specs.service("httpd", Service.Runs.EVERYWHERE);
   private static final Specs WEB = Specs.twoNodes().resources(IP, PROXY);

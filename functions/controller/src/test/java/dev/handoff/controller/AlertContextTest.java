@@ -25,7 +25,7 @@ class AlertContextTest {
 
   @Test
   void aManualMoveNamesItsAuthorAndIsNoDrill() {
-    asAlice(OperatorCommand.Move.ordinary("web", "node-b", null));
+    asAlice(TestRecords.move("web", "node-b", null));
 
     assertTrue(last().text().contains("requested by " + ALICE), last().text());
     assertFalse(last().text().contains("drill"), last().text());

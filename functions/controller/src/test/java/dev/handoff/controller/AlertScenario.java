@@ -67,7 +67,7 @@ enum AlertScenario {
       "a service that is killed during a move, and later on the other node outside any move",
       Specs.twoNodes(),
       cluster -> {
-        cluster.operate(OperatorCommand.Move.ordinary("web", "node-b", null));
+        cluster.operate(TestRecords.move("web", "node-b", null));
         cluster.node("node-a").reportsKillOf("httpd");
         cluster.advance(20);
         cluster.node("node-b").reportsKillOf("httpd");
@@ -195,7 +195,7 @@ enum AlertScenario {
       Specs.twoNodes(),
       cluster -> {
         cluster.addresses.refuse("node-b");
-        cluster.operate(OperatorCommand.Move.ordinary("web", "node-b", null));
+        cluster.operate(TestRecords.move("web", "node-b", null));
         cluster.advance(3);
       }),
   STORE_OUTAGE(
@@ -257,7 +257,7 @@ enum AlertScenario {
       "an operator moves the group",
       Specs.twoNodes(),
       cluster -> {
-        cluster.operate(OperatorCommand.Move.ordinary("web", "node-b", null));
+        cluster.operate(TestRecords.move("web", "node-b", null));
         cluster.advance(4);
       }),
   BAN_EXPIRES(

@@ -146,8 +146,8 @@ class BackupReachTest {
   void aMoveIsRefusedWithOrWithoutATarget() {
     portCloses();
 
-    String named = cluster.operate(OperatorCommand.Move.ordinary("web", "node-b", null)).toString();
-    String away = cluster.operate(OperatorCommand.Move.ordinary("web", null, null)).toString();
+    String named = cluster.operate(TestRecords.move("web", "node-b", null)).toString();
+    String away = cluster.operate(TestRecords.move("web", null, null)).toString();
     cluster.advance(5);
 
     assertTrue(named.contains("node-b cannot run web now: " + FINDING), named);

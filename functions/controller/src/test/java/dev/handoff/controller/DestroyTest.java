@@ -162,8 +162,7 @@ class DestroyTest {
   void deletionCanBeCancelledUntilItIsDone() {
     TestCluster cluster = TestCluster.serving(Specs.twoNodes().spec());
     done(cluster, new DeletionPolicy.Release());
-    assertInstanceOf(
-        Reply.Refused.class, cluster.operate(OperatorCommand.Move.ordinary("web", "node-b", null)));
+    assertInstanceOf(Reply.Refused.class, cluster.operate(TestRecords.move("web", "node-b", null)));
 
     assertInstanceOf(Reply.Done.class, cluster.apply(cluster.spec));
     cluster.advance(6);
@@ -255,7 +254,7 @@ class DestroyTest {
   @Test
   void recreatedClusterAdoptsRunningGroups() {
     TestCluster cluster = TestCluster.serving(Specs.twoNodes().spec());
-    cluster.operate(OperatorCommand.Move.ordinary("web", "node-b", null));
+    cluster.operate(TestRecords.move("web", "node-b", null));
     cluster.advance(3);
     done(cluster, new DeletionPolicy.Keep());
     cluster.advance(3);

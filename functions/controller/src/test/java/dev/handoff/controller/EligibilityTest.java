@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.handoff.controller.port.Addresses.Place;
 import dev.handoff.events.ClusterEvent;
-import dev.handoff.events.OperatorCommand;
 import dev.handoff.events.ResourceReport;
 import dev.handoff.events.spec.ClusterOption;
 import dev.handoff.events.spec.Monitor;
@@ -60,7 +59,7 @@ class EligibilityTest {
     cluster.node("node-b").refusesPlan(PROBLEM);
     cluster.advance(1);
 
-    String reply = cluster.operate(OperatorCommand.Move.ordinary("web", "node-b", null)).toString();
+    String reply = cluster.operate(TestRecords.move("web", "node-b", null)).toString();
     String answer = cluster.explain("web").toString();
 
     assertTrue(reply.contains("it refuses the spec: " + PROBLEM), reply);

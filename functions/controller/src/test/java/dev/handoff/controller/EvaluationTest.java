@@ -187,7 +187,7 @@ class EvaluationTest {
                 .resources(Specs.EIP, Specs.service("httpd", Service.Runs.EVERYWHERE))
                 .spec());
 
-    cluster.operate(OperatorCommand.Move.ordinary("web", "node-b", null));
+    cluster.operate(TestRecords.move("web", "node-b", null));
 
     assertInstanceOf(Phase.Settled.class, cluster.phase());
     assertEquals("node-b", cluster.owner());
@@ -204,7 +204,7 @@ class EvaluationTest {
     cluster.node("node-b").fail("web", "httpd", false);
     cluster.advance(1);
 
-    cluster.operate(OperatorCommand.Move.ordinary("web", "node-b", null));
+    cluster.operate(TestRecords.move("web", "node-b", null));
 
     assertEquals("node-a", cluster.owner());
   }
@@ -230,7 +230,7 @@ class EvaluationTest {
                 .spec());
     cluster.node("node-a").cannotStop("web");
 
-    cluster.operate(OperatorCommand.Move.ordinary("web", "node-b", null));
+    cluster.operate(TestRecords.move("web", "node-b", null));
     cluster.advance(12);
     cluster.schedule();
 
@@ -243,7 +243,7 @@ class EvaluationTest {
     TestCluster cluster = TestCluster.serving(Specs.twoNodes().spec());
     cluster.node("node-a").cannotStop("web");
 
-    cluster.operate(OperatorCommand.Move.ordinary("web", "node-b", null));
+    cluster.operate(TestRecords.move("web", "node-b", null));
     cluster.advance(4);
 
     assertTrue(cluster.node("node-b").isActive("web"));

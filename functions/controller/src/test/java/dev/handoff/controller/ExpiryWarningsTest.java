@@ -3,7 +3,6 @@ package dev.handoff.controller;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.handoff.events.ClusterEvent;
-import dev.handoff.events.OperatorCommand;
 import dev.handoff.events.spec.Lifetime;
 import dev.handoff.events.spec.Meta;
 import dev.handoff.events.spec.Score;
@@ -69,7 +68,7 @@ class ExpiryWarningsTest {
   @Test
   void moveExpiryIsAnnouncedIfTheGroupWouldMoveBack() {
     TestCluster cluster = drawnToA();
-    cluster.operate(OperatorCommand.Move.ordinary("web", "node-b", EIGHT_MINUTES));
+    cluster.operate(TestRecords.move("web", "node-b", EIGHT_MINUTES));
     cluster.advance(4);
 
     List<ClusterEvent.ConstraintExpiring> reported = reported(cluster, 10);
@@ -81,7 +80,7 @@ class ExpiryWarningsTest {
   @Test
   void moveExpiryWithoutEffectIsNotAnnounced() {
     TestCluster cluster = TestCluster.serving(Specs.twoNodes().spec());
-    cluster.operate(OperatorCommand.Move.ordinary("web", "node-b", EIGHT_MINUTES));
+    cluster.operate(TestRecords.move("web", "node-b", EIGHT_MINUTES));
     cluster.advance(4);
 
     assertEquals(List.of(), reported(cluster, 10));

@@ -230,7 +230,7 @@ class FollowedPrimaryTest {
   void aMoveToAReplicaIsRefused() {
     elect("node-a");
 
-    var reply = cluster.operate(OperatorCommand.Move.ordinary("web", "node-b", null));
+    var reply = cluster.operate(TestRecords.move("web", "node-b", null));
 
     assertTrue(reply.toString().contains("it is not the primary"), reply::toString);
   }

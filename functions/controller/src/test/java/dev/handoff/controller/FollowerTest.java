@@ -165,8 +165,7 @@ class FollowerTest {
   void anOperatorWhoAgreesMovesTheGroupAndIsToldThatItsFollowerStops() {
     TestCluster cluster = relayFollowingOnOneNode(POOL);
 
-    String reply =
-        cluster.operate(OperatorCommand.Move.ordinary("web", null, null).withConsent()).toString();
+    String reply = cluster.operate(TestRecords.move("web", null, null).withConsent()).toString();
     cluster.advance(8);
 
     assertTrue(reply.contains("no node may run relay"), reply);
@@ -181,7 +180,7 @@ class FollowerTest {
   void aMoveThatStopsAFollowerNeedsConsent(@Nullable String target) {
     TestCluster cluster = bannedRelayWithoutInfluence();
 
-    String why = refusal(cluster, OperatorCommand.Move.ordinary("web", target, null));
+    String why = refusal(cluster, TestRecords.move("web", target, null));
 
     assertTrue(why.matches("nothing was changed: relay STOPS.*add --yes to do it"), why);
     assertEquals("relay=i-1 web=i-1", owners(cluster));
@@ -193,7 +192,7 @@ class FollowerTest {
     cluster.node("i-1").notice(Notice.REBALANCE);
     cluster.advance(8);
 
-    String why = refusal(cluster, OperatorCommand.Move.ordinary("web", null, null));
+    String why = refusal(cluster, TestRecords.move("web", null, null));
 
     assertTrue(why.contains("relay STOPS"), why);
   }
@@ -212,7 +211,7 @@ class FollowerTest {
     TestCluster cluster = TestCluster.serving(spec(POOL, List.of("relay"), with("relay", "web")));
     cluster.operate(TestRecords.ban("relay", "i-2", null));
 
-    String why = refusal(cluster, OperatorCommand.Move.ordinary("web", "i-2", null));
+    String why = refusal(cluster, TestRecords.move("web", "i-2", null));
 
     assertTrue(why.endsWith("run 'handoff clear relay i-2' first"), why);
   }

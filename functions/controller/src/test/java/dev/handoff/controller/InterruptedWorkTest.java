@@ -9,7 +9,6 @@ import dev.handoff.controller.memory.FaultyClusterStore;
 import dev.handoff.controller.memory.MemoryNotifier;
 import dev.handoff.controller.record.Phase;
 import dev.handoff.events.ClusterEvent;
-import dev.handoff.events.OperatorCommand;
 import dev.handoff.events.spec.Fencing;
 import java.time.Duration;
 import java.time.Instant;
@@ -81,7 +80,7 @@ class InterruptedWorkTest {
   void aCommandWhoseReplyWasLostIsCarriedOut() {
     cluster.store.failNext(FaultyClusterStore.Fault.REPLY_LOST);
 
-    cluster.operate(OperatorCommand.Move.ordinary("web", "node-b", null));
+    cluster.operate(TestRecords.move("web", "node-b", null));
 
     assertEquals("node-b", cluster.owner());
   }

@@ -51,7 +51,7 @@ class KillPointTest {
     OPERATOR_MOVES(cluster -> {
       // Stored during maintenance, so that the whole handover happens in the scenario.
       cluster.operate(OperatorCommand.Maintenance.ofDefaultLifetime(true));
-      cluster.operate(OperatorCommand.Move.ordinary("web", "node-b", null));
+      cluster.operate(TestRecords.move("web", "node-b", null));
       ClusterStore.Reading.Found found =
           (ClusterStore.Reading.Found) cluster.store.read(cluster.spec.cluster());
       cluster.store.commit(

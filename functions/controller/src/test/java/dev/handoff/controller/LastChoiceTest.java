@@ -134,7 +134,7 @@ class LastChoiceTest {
   void anOperatorMayChooseTheNode() {
     findFaultOn("node-b");
 
-    cluster.operate(OperatorCommand.Move.ordinary("web", "node-b", null));
+    cluster.operate(TestRecords.move("web", "node-b", null));
     cluster.advance(6);
 
     assertServesOn("node-b");

@@ -11,7 +11,6 @@ import dev.handoff.controller.record.Phase;
 import dev.handoff.events.Beat;
 import dev.handoff.events.GroupReport;
 import dev.handoff.events.GroupReport.Progress;
-import dev.handoff.events.OperatorCommand;
 import dev.handoff.events.ResourceReport;
 import dev.handoff.events.ResourceReport.State;
 import dev.handoff.events.spec.Address;
@@ -61,7 +60,7 @@ class LastReportTest {
   void aNodeThatIsStillStoppingCannotBeTakenOutOfTheSpec() {
     TestCluster cluster = TestCluster.serving(Specs.twoNodes().threeNodes().spec());
     cluster.node("node-a").ignoresOrders(true);
-    cluster.operate(OperatorCommand.Move.ordinary("web", "node-b", null));
+    cluster.operate(TestRecords.move("web", "node-b", null));
 
     Operator.Reply reply = cluster.apply(Specs.twoNodes().nodes("node-b", "node-c").spec());
 
@@ -74,7 +73,7 @@ class LastReportTest {
   void aServiceThatTheSpecDropsWhileItsGroupMovesIsWaitedFor() {
     TestCluster cluster = TestCluster.serving(Specs.twoNodes().spec());
     cluster.node("node-a").ignoresOrders(true);
-    cluster.operate(OperatorCommand.Move.ordinary("web", "node-b", null));
+    cluster.operate(TestRecords.move("web", "node-b", null));
     assertTrue(cluster.phase() instanceof Phase.Releasing, cluster.phase().toString());
 
     cluster.apply(Specs.twoNodes().resources(Specs.EIP).spec());
@@ -149,7 +148,7 @@ class LastReportTest {
   private static TestCluster movingAway() {
     TestCluster cluster = TestCluster.serving(Specs.twoNodes().spec());
     cluster.node("node-a").ignoresOrders(true);
-    cluster.operate(OperatorCommand.Move.ordinary("web", "node-b", null));
+    cluster.operate(TestRecords.move("web", "node-b", null));
     assertTrue(cluster.phase() instanceof Phase.Releasing, cluster.phase().toString());
     return cluster;
   }

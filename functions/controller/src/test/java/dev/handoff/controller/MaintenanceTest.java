@@ -87,7 +87,7 @@ class MaintenanceTest {
   @Test
   void isRefusedInTheMiddleOfAHandover() {
     TestCluster cluster = TestCluster.serving(Specs.twoNodes().spec());
-    cluster.operate(OperatorCommand.Move.ordinary("web", "node-b", null));
+    cluster.operate(TestRecords.move("web", "node-b", null));
 
     Reply reply = cluster.operate(OperatorCommand.Maintenance.ofDefaultLifetime(true));
     cluster.advance(4);

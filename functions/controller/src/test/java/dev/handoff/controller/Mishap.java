@@ -50,7 +50,7 @@ enum Mishap {
       "the service cannot be stopped on node-a, and an operator runs 'handoff move web node-b'",
       cluster -> {
         cluster.node("node-a").cannotStop("web");
-        cluster.operate(OperatorCommand.Move.ordinary("web", "node-b", null));
+        cluster.operate(TestRecords.move("web", "node-b", null));
       }),
   CLOUD_REFUSES(
       "the cloud refuses the next three calls",
@@ -101,7 +101,7 @@ enum Mishap {
       cluster -> cluster.notifier.failNext(MemoryNotifier.Fault.FAIL, MemoryNotifier.Fault.FAIL)),
   OPERATOR_CHANGES_THEIR_MIND(
       "an operator runs 'handoff move web node-a'",
-      cluster -> cluster.operate(OperatorCommand.Move.ordinary("web", "node-a", null))),
+      cluster -> cluster.operate(TestRecords.move("web", "node-a", null))),
   MAINTENANCE(
       "an operator runs 'handoff maintenance on'",
       cluster -> cluster.operate(OperatorCommand.Maintenance.ofDefaultLifetime(true)));

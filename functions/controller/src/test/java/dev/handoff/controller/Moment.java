@@ -76,6 +76,6 @@ enum Moment {
   }
 
   private static void moveToB(TestCluster cluster) {
-    cluster.operate(OperatorCommand.Move.ordinary("web", "node-b", null));
+    cluster.operate(TestRecords.move("web", "node-b", null));
   }
 }

@@ -9,7 +9,6 @@ import dev.handoff.controller.history.HandoverFinder;
 import dev.handoff.controller.record.Phase;
 import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.Hold;
-import dev.handoff.events.OperatorCommand;
 import dev.handoff.events.spec.Limits;
 import java.time.Duration;
 import java.util.stream.Stream;
@@ -83,7 +82,7 @@ class MoveLimitTest {
   void manualMoveEndsParking() {
     TestCluster cluster = atMoveLimitOnNodeB();
 
-    cluster.operate(OperatorCommand.Move.ordinary("web", "node-a", null));
+    cluster.operate(TestRecords.move("web", "node-a", null));
     cluster.advance(4);
 
     assertTrue(cluster.node("node-a").isActive("web"));

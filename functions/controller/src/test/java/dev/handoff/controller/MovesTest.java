@@ -35,7 +35,7 @@ class MovesTest {
   void aMoveIsFulfilledAgainstInfiniteStickiness() {
     TestCluster cluster = vip();
 
-    Reply.Done reply = done(cluster, OperatorCommand.Move.ordinary("web", "node-b", null));
+    Reply.Done reply = done(cluster, TestRecords.move("web", "node-b", null));
     Instant asked = cluster.clock.now();
     cluster.advance(3);
 
@@ -53,7 +53,7 @@ class MovesTest {
   @Test
   void threeFailuresAfterAMoveGoToTheOtherHealthyNode() {
     TestCluster cluster = vip();
-    cluster.operate(OperatorCommand.Move.ordinary("web", "node-b", null));
+    cluster.operate(TestRecords.move("web", "node-b", null));
     cluster.advance(3);
 
     failThrice(cluster, "node-b");
@@ -66,13 +66,13 @@ class MovesTest {
   @Test
   void repeatedMoveReturnsAGroupThatFailedOver() {
     TestCluster cluster = vip();
-    done(cluster, OperatorCommand.Move.ordinary("web", "node-b", null));
+    done(cluster, TestRecords.move("web", "node-b", null));
     cluster.advance(3);
     failThrice(cluster, "node-b");
     assertEquals("node-a", cluster.owner());
     cluster.operate(new OperatorCommand.Cleanup("web", "node-b"));
 
-    done(cluster, OperatorCommand.Move.ordinary("web", "node-b", null));
+    done(cluster, TestRecords.move("web", "node-b", null));
     cluster.advance(3);
 
     assertEquals("node-b", cluster.owner());
@@ -81,7 +81,7 @@ class MovesTest {
   @Test
   void threeFailuresAfterAMoveAwayGoToTheOtherHealthyNode() {
     TestCluster cluster = vip();
-    done(cluster, OperatorCommand.Move.ordinary("web", null, null));
+    done(cluster, TestRecords.move("web", null, null));
     cluster.schedule();
     assertEquals("node-b", cluster.owner());
     assertEquals(Kind.PREFER, cluster.record().constraints().getFirst().kind());
@@ -154,8 +154,7 @@ class MovesTest {
   @Test
   void moveAlertNamesTheExpiryAndTheClearCommand() {
     TestCluster cluster = vip();
-    cluster.operate(
-        OperatorCommand.Move.ordinary("web", "node-b", Lifetime.of(Duration.ofMinutes(5))));
+    cluster.operate(TestRecords.move("web", "node-b", Lifetime.of(Duration.ofMinutes(5))));
     cluster.advance(3);
 
     ClusterEvent.OwnerChanged moved = cluster.events(ClusterEvent.OwnerChanged.class).getLast();
@@ -183,7 +182,7 @@ class MovesTest {
     assertEquals("node-b", cluster.owner());
     var before = cluster.record();
 
-    String why = refused(cluster, OperatorCommand.Move.ordinary("web", "node-a", null));
+    String why = refused(cluster, TestRecords.move("web", "node-a", null));
 
     assertEquals(
         "node-a cannot run web now: httpd failed 3 of 3; run 'handoff cleanup web node-a' first",
@@ -197,17 +196,17 @@ class MovesTest {
     cluster.operate(TestRecords.standby("node-b"));
     assertEquals(
         "node-b cannot run web now: standby; run 'handoff online node-b' first",
-        refused(cluster, OperatorCommand.Move.ordinary("web", "node-b", null)));
+        refused(cluster, TestRecords.move("web", "node-b", null)));
     assertEquals(
         "no other node can run web now: node-b: standby (fix: handoff online node-b)",
-        refused(cluster, OperatorCommand.Move.ordinary("web", null, null)));
+        refused(cluster, TestRecords.move("web", null, null)));
 
     cluster.operate(new OperatorCommand.Online("node-b"));
     cluster.node("node-b").leave();
     cluster.evaluate();
     assertEquals(
         "node-b cannot run web now: shut down",
-        refused(cluster, OperatorCommand.Move.ordinary("web", "node-b", null)));
+        refused(cluster, TestRecords.move("web", "node-b", null)));
   }
 
   @Test
@@ -216,7 +215,7 @@ class MovesTest {
         TestCluster.serving(
             Specs.twoNodes().meta(VIP_APACHE_PING).preferring("node-a", 1_000_000).spec());
 
-    String why = refused(cluster, OperatorCommand.Move.ordinary("web", "node-b", null));
+    String why = refused(cluster, TestRecords.move("web", "node-b", null));
 
     assertEquals("node-b cannot run web now: equal score, but it runs on node-a", why);
   }
@@ -227,7 +226,7 @@ class MovesTest {
 
     assertEquals(
         "there is no node 'node-v': did you mean 'node-a'? (allowed: node-a, node-b)",
-        refused(cluster, OperatorCommand.Move.ordinary("web", "node-v", null)));
+        refused(cluster, TestRecords.move("web", "node-v", null)));
     assertTrue(
         refused(cluster, TestRecords.ban("wbe", null, null)).contains("did you mean 'web'?"));
     assertTrue(
@@ -238,7 +237,7 @@ class MovesTest {
   @Test
   void immediateRepeatChangesAndExtendsNothing() {
     TestCluster cluster = vip();
-    OperatorCommand move = OperatorCommand.Move.ordinary("web", "node-b", null);
+    OperatorCommand move = TestRecords.move("web", "node-b", null);
     OperatorCommand ban = TestRecords.ban("web", "node-a", null);
     cluster.operate(move);
     cluster.operate(ban);
@@ -270,10 +269,10 @@ class MovesTest {
   @Test
   void laterRepeatExtendsTheMove() {
     TestCluster cluster = vip();
-    cluster.operate(OperatorCommand.Move.ordinary("web", "node-b", null));
+    cluster.operate(TestRecords.move("web", "node-b", null));
     cluster.advance(600);
 
-    cluster.operate(OperatorCommand.Move.ordinary("web", "node-b", null));
+    cluster.operate(TestRecords.move("web", "node-b", null));
 
     assertEquals(
         cluster.clock.now().plus(Duration.ofHours(1)),
@@ -286,7 +285,7 @@ class MovesTest {
     TestCluster cluster =
         TestCluster.serving(Specs.twoNodes().meta(loose).preferring("node-a", 50).spec());
 
-    Reply.Done reply = done(cluster, OperatorCommand.Move.ordinary("web", "node-b", null));
+    Reply.Done reply = done(cluster, TestRecords.move("web", "node-b", null));
 
     assertTrue(reply.message().contains("after that it moves to node-a"), reply.message());
   }
@@ -296,7 +295,7 @@ class MovesTest {
     TestCluster cluster = vip();
     cluster.node("node-b").startsFail(true);
 
-    done(cluster, OperatorCommand.Move.ordinary("web", "node-b", null));
+    done(cluster, TestRecords.move("web", "node-b", null));
     cluster.advance(6);
 
     assertEquals("node-a", cluster.owner());
@@ -308,7 +307,7 @@ class MovesTest {
     TestCluster cluster = vip();
     cluster.node("node-b").startsFail(true);
 
-    done(cluster, OperatorCommand.Move.ordinary("web", null, null));
+    done(cluster, TestRecords.move("web", null, null));
     cluster.advance(8);
 
     assertEquals("node-a", cluster.owner());
@@ -325,7 +324,7 @@ class MovesTest {
                 .resources(Specs.EIP, Specs.service("httpd", Service.Runs.EVERYWHERE))
                 .spec());
 
-    done(cluster, OperatorCommand.Move.ordinary("web", "node-b", null));
+    done(cluster, TestRecords.move("web", "node-b", null));
 
     assertEquals("node-b", cluster.owner());
     assertInstanceOf(Phase.Settled.class, cluster.phase());
@@ -337,15 +336,12 @@ class MovesTest {
     TestCluster cluster = vip();
 
     new Operator(cluster.ports)
-        .run(
-            "cluster-1",
-            OperatorCommand.Move.ordinary("web", "node-b", null),
-            "arn:aws:iam::1:user/ann");
+        .run("cluster-1", TestRecords.move("web", "node-b", null), "arn:aws:iam::1:user/ann");
     cluster.advance(3);
 
     assertEquals(
         new ClusterEvent.OperatorActed(
-            OperatorCommand.Move.ordinary("web", "node-b", null), "arn:aws:iam::1:user/ann"),
+            TestRecords.move("web", "node-b", null), "arn:aws:iam::1:user/ann"),
         cluster.events(ClusterEvent.OperatorActed.class).getLast());
   }
 

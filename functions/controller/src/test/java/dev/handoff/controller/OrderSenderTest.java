@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.handoff.controller.evaluation.Trigger;
 import dev.handoff.events.ClusterEvent;
-import dev.handoff.events.OperatorCommand;
 import dev.handoff.events.Role;
 import dev.handoff.events.spec.Fencing;
 import java.time.Duration;
@@ -143,7 +142,7 @@ class OrderSenderTest {
 
   private void serveOn(String node) {
     if (!node.equals(cluster.owner())) {
-      cluster.operate(OperatorCommand.Move.ordinary("web", node, null));
+      cluster.operate(TestRecords.move("web", node, null));
       cluster.advance(6);
     }
     assertEquals(node, cluster.owner());

@@ -176,7 +176,7 @@ class OutsideCheckTest {
   void aSwitchoverReturnsOnceIfTheCheckNeverPassesOnTheNewOwner() {
     TestCluster cluster = cluster(OnFail.ALERT);
     finds(cluster, true);
-    cluster.operate(OperatorCommand.Move.ordinary("web", "node-b", null));
+    cluster.operate(TestRecords.move("web", "node-b", null));
     cluster.advance(4);
 
     finds(cluster, false);

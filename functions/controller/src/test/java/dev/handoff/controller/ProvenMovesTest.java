@@ -146,7 +146,7 @@ class ProvenMovesTest {
     TestCluster cluster = afterAReboot(Specs.twoNodes().limits(Limits.DEFAULT));
     cluster.node("node-a").reports(UNINSPECTED);
     cluster.advance(2);
-    String reply = cluster.operate(OperatorCommand.Move.ordinary("web", "node-a", null)).toString();
+    String reply = cluster.operate(TestRecords.move("web", "node-a", null)).toString();
     cluster.advance(2);
     long early = attempts(cluster, "node-b");
 
@@ -173,7 +173,7 @@ class ProvenMovesTest {
   void anOperatorsMoveThatHasFailedIsNotRepeated() {
     TestCluster cluster = TestCluster.serving(Specs.twoNodes().meta(FORGIVING).spec());
     cluster.node("node-b").startsFail(true);
-    cluster.operate(OperatorCommand.Move.ordinary("web", "node-b", Lifetime.FOREVER));
+    cluster.operate(TestRecords.move("web", "node-b", Lifetime.FOREVER));
 
     minutes(cluster, 90);
 
@@ -193,7 +193,7 @@ class ProvenMovesTest {
   @Test
   void anOperatorsMoveWithoutAnEndDoesNotSkipTheDelayAfterAReboot() {
     TestCluster cluster = TestCluster.serving(Specs.twoNodes().limits(Limits.DEFAULT).spec());
-    cluster.operate(OperatorCommand.Move.ordinary("web", "node-b", Lifetime.FOREVER));
+    cluster.operate(TestRecords.move("web", "node-b", Lifetime.FOREVER));
     cluster.schedule();
     cluster.node("node-b").leave();
     cluster.evaluate();

@@ -110,7 +110,7 @@ class RandomScenesTest {
 
     private OperatorCommand command(String node) {
       return switch (random.nextInt(7)) {
-        case 0 -> OperatorCommand.Move.ordinary("web", node, Lifetime.of(Duration.ofSeconds(30)));
+        case 0 -> TestRecords.move("web", node, Lifetime.of(Duration.ofSeconds(30)));
         case 1 -> new OperatorCommand.Ban("web", node, null, true);
         case 2 -> new OperatorCommand.Clear("web", null);
         case 3 -> new OperatorCommand.Cleanup("web", null);

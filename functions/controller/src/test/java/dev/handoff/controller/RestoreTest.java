@@ -28,7 +28,7 @@ class RestoreTest {
   private final Reading.Found backup = found();
 
   RestoreTest() {
-    cluster.operate(OperatorCommand.Move.ordinary("web", "node-b", null));
+    cluster.operate(TestRecords.move("web", "node-b", null));
     cluster.advance(6);
   }
 

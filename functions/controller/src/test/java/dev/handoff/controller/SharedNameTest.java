@@ -3,7 +3,6 @@ package dev.handoff.controller;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
-import dev.handoff.events.OperatorCommand;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.Constraint;
 import dev.handoff.events.spec.GroupSpec;
@@ -26,7 +25,7 @@ class SharedNameTest {
                 BASE.group("db", "volume", "db"),
                 new Constraint.Colocation("db", "web", Score.INFINITY, null)));
 
-    cluster.operate(OperatorCommand.Move.ordinary("web", "node-b", null));
+    cluster.operate(TestRecords.move("web", "node-b", null));
     cluster.advance(10);
 
     assertEquals("node-b", cluster.record().group("db").owner());

@@ -11,7 +11,6 @@ import dev.handoff.controller.record.Phase;
 import dev.handoff.controller.serving.Serving;
 import dev.handoff.controller.serving.Takeover;
 import dev.handoff.events.ClusterEvent;
-import dev.handoff.events.OperatorCommand;
 import dev.handoff.events.Severity;
 import dev.handoff.events.WarningKind;
 import dev.handoff.events.spec.Service;
@@ -88,7 +87,7 @@ class SourceCheckTest {
   void neitherTheFindingNorARefusedSwitchoverBarsAFailover() {
     findCheckOn("node-b");
     cluster.addresses.deny("node-b");
-    cluster.operate(OperatorCommand.Move.ordinary("web", "node-b", null));
+    cluster.operate(TestRecords.move("web", "node-b", null));
     cluster.advance(3);
     assertEquals("node-a", cluster.owner());
     cluster.addresses.heal();

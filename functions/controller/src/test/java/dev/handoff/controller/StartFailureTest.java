@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 /** {@code start-failure-is-fatal: false}. */
 class StartFailureTest {
 
-  private static final OperatorCommand TO_B = OperatorCommand.Move.ordinary("web", "node-b", null);
+  private static final OperatorCommand TO_B = TestRecords.move("web", "node-b", null);
 
   @Test
   void aFailedStartThatIsNotFatalDoesNotBanTheNode() {

@@ -28,7 +28,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** A switchover asks the cloud, stops, moves and starts. If it fails, node-a serves again. */
 class SwitchoverTest {
-  private static final OperatorCommand MOVE = OperatorCommand.Move.ordinary("web", "node-b", null);
+  private static final OperatorCommand MOVE = TestRecords.move("web", "node-b", null);
   private static final OperatorCommand STANDBY = TestRecords.standby("node-a");
   private static final OperatorCommand BAN = TestRecords.ban("web", "node-a", null);
   private static final Address ROUTE =
@@ -155,7 +155,7 @@ class SwitchoverTest {
     cluster.operate(MOVE);
     cluster.advance(2);
 
-    cluster.operate(OperatorCommand.Move.ordinary("web", "node-a", null));
+    cluster.operate(TestRecords.move("web", "node-a", null));
     cluster.advance(2);
 
     assertServedBy("node-a", cluster);

@@ -11,6 +11,7 @@ import dev.handoff.controller.record.RuntimeConstraint;
 import dev.handoff.events.Hold;
 import dev.handoff.events.JournalEntry;
 import dev.handoff.events.OperatorCommand.Ban;
+import dev.handoff.events.OperatorCommand.Move;
 import dev.handoff.events.OperatorCommand.Standby;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.Lifetime;
@@ -22,6 +23,11 @@ import org.jspecify.annotations.Nullable;
 /** Creates records and commands for tests, with the members that few tests need left empty. */
 public final class TestRecords {
   private TestRecords() {}
+
+  /** Returns a move that is not part of a drill, without consent to stop another group. */
+  public static Move move(String group, @Nullable String node, @Nullable Lifetime lifetime) {
+    return new Move(group, node, lifetime, null, false);
+  }
 
   /** Returns a ban without consent to stop the group. */
   public static Ban ban(String group, @Nullable String node, @Nullable Lifetime lifetime) {

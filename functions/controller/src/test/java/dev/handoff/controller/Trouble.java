@@ -39,8 +39,7 @@ enum Trouble {
   KILLED_WHILE_IT_MOVES(cluster -> kill(cluster, "Addresses.move", Killing.Moment.LATE)),
   KILLED_WHEN_IT_HAS_MOVED(cluster -> kill(cluster, "Addresses.move", Killing.Moment.AFTER)),
   OPERATOR_MOVES_TO_B(cluster ->
-      cluster.operate(
-          OperatorCommand.Move.ordinary("web", "node-b", Lifetime.of(Duration.ofMinutes(5))))),
+      cluster.operate(TestRecords.move("web", "node-b", Lifetime.of(Duration.ofMinutes(5))))),
   OPERATOR_SETS_A_ON_STANDBY(
       cluster -> cluster.operate(new OperatorCommand.Standby("node-a", true))),
   OPERATOR_BEGINS_MAINTENANCE(

@@ -115,7 +115,7 @@ class WarningsTest {
     cluster.node("node-b").reports(NO_UNIT);
     cluster.advance(1);
 
-    Operator.Reply reply = cluster.operate(OperatorCommand.Move.ordinary("web", "node-b", null));
+    Operator.Reply reply = cluster.operate(TestRecords.move("web", "node-b", null));
 
     String why = assertInstanceOf(Operator.Reply.Refused.class, reply).why();
     assertTrue(why.contains("httpd cannot start there: unit httpd is not installed"), why);

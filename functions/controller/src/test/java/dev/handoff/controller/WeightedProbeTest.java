@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.handoff.events.ClusterEvent;
-import dev.handoff.events.OperatorCommand;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.Limits;
 import dev.handoff.events.spec.Probe;
@@ -94,7 +93,7 @@ class WeightedProbeTest {
   void theWarningNamesTheCommandThatEndsAManualMove() {
     TestCluster cluster = rankedBy(CHECK);
     cluster.node("node-b").measures("fit", "1");
-    cluster.operate(OperatorCommand.Move.ordinary("web", "node-b", null));
+    cluster.operate(TestRecords.move("web", "node-b", null));
     cluster.schedule();
 
     warningsWhileOnlyFit(cluster, "node-a");

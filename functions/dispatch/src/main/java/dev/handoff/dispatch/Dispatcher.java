@@ -170,13 +170,6 @@ public final class Dispatcher {
   }
 
   /**
-   * Reports this function's permissions for all clusters, like {@link #selfTest(String, EventLog)}.
-   */
-  public String selfTest(EventLog log) {
-    return selfTest("", log);
-  }
-
-  /**
    * Reports this function's permissions, for {@code handoff doctor}.
    *
    * @param selected the cluster to check, or an empty string for all

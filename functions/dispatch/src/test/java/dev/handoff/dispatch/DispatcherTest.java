@@ -68,7 +68,7 @@ class DispatcherTest {
     apply("one");
     apply("two");
 
-    DoctorReport selfTest = Json.read(dispatcher.selfTest(log), DoctorReport.class);
+    DoctorReport selfTest = Json.read(dispatcher.selfTest("", log), DoctorReport.class);
 
     assertEquals(
         List.of(new Permission("AssociateAddress", "two", Decision.REFUSED, "no")),
@@ -107,7 +107,7 @@ class DispatcherTest {
     apply("good");
     store.poison("bad", "no record");
 
-    DoctorReport selfTest = Json.read(dispatcher.selfTest(log), DoctorReport.class);
+    DoctorReport selfTest = Json.read(dispatcher.selfTest("", log), DoctorReport.class);
 
     assertEquals(Set.of("good"), selfTest.permissions().keySet());
     assertEquals(Set.of("bad"), selfTest.unreadable().keySet());

@@ -1,5 +1,6 @@
 package dev.handoff.commands;
 
+import dev.handoff.commands.installation.Deployment;
 import dev.handoff.commands.installation.FakeNode;
 import dev.handoff.commands.installation.MalformedDeploymentException;
 import dev.handoff.commands.installation.OciDeployment;
@@ -76,7 +77,7 @@ final class CountedOracle implements CountedCloud {
                 topic);
     adapters =
         new OciInstallation(
-            OciDeployment.parse(deployment),
+            (OciDeployment) Deployment.parse(deployment),
             forController.user("controller").credentials(),
             Map.of("HANDOFF_OCI_ENDPOINT", forController.endpoint().toString()),
             time);

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.handoff.config.SpecReader;
 import dev.handoff.config.SpecResult;
+import dev.handoff.controller.TestRecords;
 import dev.handoff.controller.evaluation.Evaluation;
 import dev.handoff.controller.evaluation.Operator;
 import dev.handoff.controller.evaluation.Ports;
@@ -207,7 +208,7 @@ final class ControllerInLabTest {
             && lab.record().orElseThrow().node("elm").presence() == NodeRecord.Presence.ONLINE
             && web().phase() instanceof Phase.Settled);
     if (!"oak".equals(web().owner())) {
-      operate(OperatorCommand.Move.ordinary("web", "oak", null));
+      operate(TestRecords.move("web", "oak", null));
       waitUntil(() -> running().equals(List.of("oak")) && web().phase() instanceof Phase.Settled);
       operate(new OperatorCommand.Clear("web", null));
     }

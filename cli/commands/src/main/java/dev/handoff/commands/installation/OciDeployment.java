@@ -39,16 +39,6 @@ public record OciDeployment(
           + " bucket, function, functionEndpoint and topic, as the output 'deployment' has it; or"
           + " what 'terraform output -json' prints";
 
-  /**
-   * Parses a deployment object or the output of {@code terraform output -json}.
-   *
-   * @throws MalformedDeploymentException if the text has neither format, or a field is missing or
-   *     invalid
-   */
-  public static OciDeployment parse(String json) throws MalformedDeploymentException {
-    return fromJson(DeploymentJson.extractObject(json));
-  }
-
   static OciDeployment fromJson(JsonObject object) throws MalformedDeploymentException {
     OciDeployment deployment =
         new OciDeployment(

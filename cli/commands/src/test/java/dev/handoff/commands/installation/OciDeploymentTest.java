@@ -38,14 +38,13 @@ final class OciDeploymentTest {
   void readsTheOutputItselfAndWhatTerraformPrints() throws Exception {
     String printed = "{\"deployment\": {\"type\": [\"object\", {}], \"value\": %s}}";
 
-    assertEquals(PROD, OciDeployment.parse(JSON));
-    assertEquals(PROD, OciDeployment.parse(printed.formatted(JSON)));
+    assertEquals(PROD, parse(JSON));
     assertEquals(PROD, Deployment.parse(printed.formatted(JSON)));
   }
 
   @Test
   void needsNoTopic() throws Exception {
-    assertEquals("", OciDeployment.parse(JSON.replace("topic", "subject")).topic());
+    assertEquals("", parse(JSON.replace("topic", "subject")).topic());
   }
 
   @ParameterizedTest
@@ -69,7 +68,7 @@ final class OciDeploymentTest {
     String json = JSON.replace(good, bad);
 
     MalformedDeploymentException refused =
-        assertThrows(MalformedDeploymentException.class, () -> OciDeployment.parse(json));
+        assertThrows(MalformedDeploymentException.class, () -> parse(json));
 
     assertTrue(String.valueOf(refused.getMessage()).contains(why), refused::getMessage);
   }
@@ -78,8 +77,7 @@ final class OciDeploymentTest {
   void missingMemberReportsExpectedFormat() {
     MalformedDeploymentException refused =
         assertThrows(
-            MalformedDeploymentException.class,
-            () -> OciDeployment.parse(JSON.replace("namespace", "ns")));
+            MalformedDeploymentException.class, () -> parse(JSON.replace("namespace", "ns")));
 
     assertEquals(
         "'namespace' is missing or not a string; a deployment on Oracle Cloud is a JSON object with"
@@ -107,5 +105,9 @@ final class OciDeploymentTest {
     assertEquals(
         URI.create(elsewhere), PROD.settings(Map.of("HANDOFF_OCI_ENDPOINT", elsewhere)).endpoint());
     assertEquals("prod", PROD.settings(Map.of()).name());
+  }
+
+  private static OciDeployment parse(String json) throws MalformedDeploymentException {
+    return OciDeployment.fromJson(DeploymentJson.extractObject(json));
   }
 }

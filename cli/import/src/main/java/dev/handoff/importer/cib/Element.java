@@ -2,7 +2,6 @@ package dev.handoff.importer.cib;
 
 import dev.handoff.importer.model.MalformedConfigurationException;
 import dev.handoff.importer.model.Settings;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -67,19 +66,6 @@ public final class Element {
           line, 0, "<%s> has no %s".formatted(name, attribute));
     }
     return value;
-  }
-
-  /**
-   * Returns the time that an attribute specifies in seconds since the epoch, or null if the
-   * attribute is absent.
-   *
-   * @throws MalformedConfigurationException if the attribute is not a number
-   */
-  public @Nullable Instant parseEpochSeconds(String attribute)
-      throws MalformedConfigurationException {
-    return get(attribute) == null
-        ? null
-        : Instant.ofEpochSecond(settings().longValue(attribute, 0));
   }
 
   public void addChild(Element child) {

@@ -1,10 +1,7 @@
 package dev.handoff.importer.cib;
 
-import dev.handoff.config.TextFiles;
 import dev.handoff.importer.model.MalformedConfigurationException;
-import java.io.IOException;
 import java.io.StringReader;
-import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.LinkedHashMap;
@@ -26,16 +23,6 @@ public final class XmlTree {
   private static final int MAX_DEPTH = 64;
 
   private XmlTree() {}
-
-  /**
-   * Reads an XML file, and returns its root element.
-   *
-   * @throws IOException if the file cannot be read, or is too large
-   * @throws MalformedConfigurationException if the file is empty, too deep or not well-formed
-   */
-  public static Element read(Path file) throws IOException, MalformedConfigurationException {
-    return read(TextFiles.read(file));
-  }
 
   /**
    * Parses an XML document, and returns its root element.

@@ -64,16 +64,6 @@ public record Settings(Map<String, Setting> byName) {
     return setting != null ? Values.parseBoolean(name, setting) : defaultValue;
   }
 
-  /**
-   * Returns a setting as a whole number, or the default value if the setting is absent.
-   *
-   * @throws MalformedConfigurationException if the value is not a number
-   */
-  public long longValue(String name, long defaultValue) throws MalformedConfigurationException {
-    Setting setting = get(name);
-    return setting != null ? Values.parseInteger(name, setting, "not a number") : defaultValue;
-  }
-
   /** Returns these settings except the named ones. */
   public Settings without(String... names) {
     Map<String, Setting> rest = new LinkedHashMap<>(byName);

@@ -69,7 +69,12 @@ public final class Values {
     };
   }
 
-  static long parseInteger(String settingName, Setting setting, String errorMessage)
+  /**
+   * Parses a whole number.
+   *
+   * @throws MalformedConfigurationException with the given message, if the value is not a number
+   */
+  public static long parseInteger(String settingName, Setting setting, String errorMessage)
       throws MalformedConfigurationException {
     Matcher matcher = INTEGER.matcher(setting.value().strip());
     if (!matcher.matches()) {

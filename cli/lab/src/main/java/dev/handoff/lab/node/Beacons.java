@@ -68,16 +68,8 @@ public final class Beacons implements LabMachine.BeaconLauncher {
   public Process start(String node, String bootId, Path directory) throws IOException {
     Path config = directory.resolve("beacon.yaml");
     Files.writeString(config, buildBeaconConfig(node, bootId, directory));
-    ProcessBuilder builder =
-        new ProcessBuilder(
-            JavaProcess.buildCommand(
-                BEACON_FLAGS,
-                ParentBoundProcess.class,
-                BeaconMain.class.getName(),
-                "--config",
-                config.toString()));
-    builder.environment().put(DemoServer.LAB_PID_ENV, Long.toString(ProcessHandle.current().pid()));
-    return builder
+    return JavaProcess.newLabChildProcess(
+            BEACON_FLAGS, "", BeaconMain.class.getName(), "--config", config.toString())
         .redirectErrorStream(true)
         .redirectOutput(ProcessBuilder.Redirect.appendTo(directory.resolve("beacon.log").toFile()))
         .redirectInput(ProcessBuilder.Redirect.from(new File("/dev/null")))

@@ -1,5 +1,6 @@
 package dev.handoff.lab.node;
 
+import java.io.File;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,7 +31,7 @@ public final class JavaProcess {
   /**
    * Returns a builder for a Java process that exits when the lab exits.
    *
-   * @param extraClassPath the entries to prepend to the lab's class path
+   * @param extraClassPath the entries to prepend to the lab's class path, or an empty string
    */
   public static ProcessBuilder newLabChildProcess(
       List<String> jvmFlags, String extraClassPath, String mainClass, String... arguments) {
@@ -40,7 +41,9 @@ public final class JavaProcess {
         new ProcessBuilder(
             buildCommand(
                 jvmFlags,
-                extraClassPath + System.getProperty("path.separator") + classPath(),
+                extraClassPath.isEmpty()
+                    ? classPath()
+                    : extraClassPath + File.pathSeparator + classPath(),
                 ParentBoundProcess.class.getName(),
                 args.toArray(String[]::new)));
     builder.environment().put(DemoServer.LAB_PID_ENV, Long.toString(ProcessHandle.current().pid()));

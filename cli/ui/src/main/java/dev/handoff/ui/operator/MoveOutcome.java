@@ -62,22 +62,13 @@ public final class MoveOutcome {
    * owner, or has stopped with the operator's consent. Returns immediately for a command that moves
    * no groups.
    *
-   * @throws ClusterClientException if a group is not where the command requested, its owner has
-   *     failed, a move is stuck, or the cluster's state cannot be read
-   */
-  public static void await(RecordReader client, OperatorCommand command, Time time)
-      throws ClusterClientException {
-    await(client, command, null, time, NO_LIMIT);
-  }
-
-  /**
-   * Like {@link #await(RecordReader, OperatorCommand, Time)}, but waits no longer than a limit.
-   *
    * @param nodeToLeave for a move without a target, the group's owner before the command, or null
    *     if that is not known. The record no longer names it once another command replaces the move
-   * @throws ClusterClientException if the move fails, or has not finished within the limit
+   * @throws ClusterClientException if a group is not where the command requested, its owner has
+   *     failed, a move is stuck or has not finished within the limit, or the cluster's state cannot
+   *     be read
    */
-  static void await(
+  public static void await(
       RecordReader client,
       OperatorCommand command,
       @Nullable String nodeToLeave,

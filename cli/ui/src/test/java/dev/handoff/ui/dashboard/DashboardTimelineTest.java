@@ -10,6 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.handoff.controller.SimulatedCluster;
+import dev.handoff.controller.TestRecords;
 import dev.handoff.controller.history.Interruption;
 import dev.handoff.controller.history.Interruptions;
 import dev.handoff.events.Cause;
@@ -82,7 +83,7 @@ final class DashboardTimelineTest {
     Instant served = now();
     passBeats(20);
     String owner = Objects.requireNonNull(state().view().groups().getFirst().owner());
-    client.operate(OperatorCommand.Move.ordinary("web", null, null));
+    client.operate(TestRecords.move("web", null, null));
     client.passScheduledMinutes(4);
 
     assertEquals("down", stateAt("web", served.minusSeconds(120)));

@@ -40,8 +40,8 @@ class MoveOutcomeTest {
     return List.of(
         TestRecords.standby("a"),
         TestRecords.ban(GROUP, "a", null),
-        OperatorCommand.Move.ordinary(GROUP, "b", null),
-        OperatorCommand.Move.ordinary(GROUP, null, null));
+        TestRecords.move(GROUP, "b", null),
+        TestRecords.move(GROUP, null, null));
   }
 
   @Test
@@ -55,8 +55,7 @@ class MoveOutcomeTest {
   void aMoveFailsIfTheGroupEndsUpOnAnotherNode() {
     records.add(record("c", new Phase.Settled()));
 
-    assertThrows(
-        ClusterClientException.class, () -> await(OperatorCommand.Move.ordinary(GROUP, "b", null)));
+    assertThrows(ClusterClientException.class, () -> await(TestRecords.move(GROUP, "b", null)));
   }
 
   @Test
@@ -98,9 +97,7 @@ class MoveOutcomeTest {
 
     assertEquals(
         "c serves " + GROUP + ", because httpd failed on b",
-        assertThrows(
-                ClusterClientException.class,
-                () -> await(OperatorCommand.Move.ordinary(GROUP, "b", null)))
+        assertThrows(ClusterClientException.class, () -> await(TestRecords.move(GROUP, "b", null)))
             .getMessage());
   }
 
@@ -190,7 +187,9 @@ class MoveOutcomeTest {
     MoveOutcome.await(
         () -> records.size() > 1 ? records.removeFirst() : records.getFirst(),
         command,
-        new VirtualTime(NOON));
+        null,
+        new VirtualTime(NOON),
+        MoveOutcome.NO_LIMIT);
   }
 
   private static ClusterRecord record(String owner, Phase phase) {

@@ -44,14 +44,13 @@ class MoveProgressTest {
   @Test
   void aMoveEndsWithItsDuration() throws ClusterClientException {
     assertEquals(
-        List.of("web moved node-a -> node-b in 2 s"),
-        run(OperatorCommand.Move.ordinary("httpd", null, null)));
+        List.of("web moved node-a -> node-b in 2 s"), run(TestRecords.move("httpd", null, null)));
   }
 
   @Test
   void aMoveReadsTheJournalOnlyBackToItsCommand() throws ClusterClientException {
     for (int i = 0; i < 20; i++) {
-      run(OperatorCommand.Move.ordinary("web", i % 2 == 0 ? "node-b" : "node-a", null));
+      run(TestRecords.move("web", i % 2 == 0 ? "node-b" : "node-a", null));
     }
     var client = new SimulatedClient(cluster);
     List<JournalEntry> read = new ArrayList<>();
@@ -67,8 +66,7 @@ class MoveProgressTest {
         (ClusterClient)
             Proxy.newProxyInstance(
                 getClass().getClassLoader(), new Class<?>[] {ClusterClient.class}, recorder);
-    var progress =
-        new MoveProgress(recorded, OperatorCommand.Move.ordinary("web", "node-b", null), _ -> {});
+    var progress = new MoveProgress(recorded, TestRecords.move("web", "node-b", null), _ -> {});
 
     progress.sendCommand();
     progress.await(new BeatTime(cluster), MoveOutcome.NO_LIMIT);
@@ -115,10 +113,9 @@ class MoveProgressTest {
   @Test
   void aMoveFailsIfASecondMoveBringsTheGroupBack() throws ClusterClientException {
     var client = new SimulatedClient(cluster);
-    var first =
-        new MoveProgress(client, OperatorCommand.Move.ordinary("httpd", null, null), phases::add);
+    var first = new MoveProgress(client, TestRecords.move("httpd", null, null), phases::add);
     first.sendCommand();
-    client.operate(OperatorCommand.Move.ordinary("web", "node-a", null));
+    client.operate(TestRecords.move("web", "node-a", null));
 
     var error =
         assertThrows(

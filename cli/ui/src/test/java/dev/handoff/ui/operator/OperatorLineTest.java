@@ -24,11 +24,11 @@ final class OperatorLineTest {
 
   static Stream<Arguments> lines() {
     return Stream.of(
-        Arguments.of("move web", OperatorCommand.Move.ordinary("web", null, null)),
-        Arguments.of("move web node-b", OperatorCommand.Move.ordinary("web", "node-b", null)),
+        Arguments.of("move web", TestRecords.move("web", null, null)),
+        Arguments.of("move web node-b", TestRecords.move("web", "node-b", null)),
         Arguments.of(
             "move web node-b --lifetime 30m",
-            OperatorCommand.Move.ordinary("web", "node-b", Lifetime.of(Duration.ofMinutes(30)))),
+            TestRecords.move("web", "node-b", Lifetime.of(Duration.ofMinutes(30)))),
         Arguments.of(
             "ban --lifetime=1h web",
             TestRecords.ban("web", null, Lifetime.of(Duration.ofHours(1)))),

@@ -42,7 +42,8 @@ class JsonTest {
   void leavesOutWhatIsNull() {
     assertEquals(
         "{\"type\":\"move\",\"group\":\"web\"}",
-        Json.write(OperatorCommand.Move.ordinary("web", null, null), OperatorCommand.class));
+        Json.write(
+            new OperatorCommand.Move("web", null, null, null, false), OperatorCommand.class));
   }
 
   @Test

@@ -38,7 +38,7 @@ class LifetimeTest {
   @Test
   void commandWithAnInvalidLifetimeIsRefused() throws MalformedMessageException {
     OperatorCommand move =
-        OperatorCommand.Move.ordinary("web", "node-b", Lifetime.of(Duration.ofHours(1)));
+        new OperatorCommand.Move("web", "node-b", Lifetime.of(Duration.ofHours(1)), null, false);
     String json = Json.write(move);
     assertEquals(move, Json.read(json, OperatorCommand.class));
 

@@ -53,13 +53,6 @@ public interface Addresses {
    */
   List<Moved> move(ClusterSpec spec, List<Move> moves, BooleanSupplier isStillCurrent);
 
-  /** Moves addresses to one node, wherever they are now. */
-  default List<Moved> move(
-      ClusterSpec spec, List<Address> addresses, NodeSpec target, BooleanSupplier isStillCurrent) {
-    return move(
-        spec, addresses.stream().map(a -> new Move(a, target, false)).toList(), isStillCurrent);
-  }
-
   /**
    * Points each route to the NAT gateway in its {@code fallback} setting. Calls are made and
    * retried as in {@link #move}.

@@ -96,7 +96,9 @@ class MemoryAddressesTest extends AddressesContract {
   }
 
   private Addresses.Moved moveOnce(Address address) {
-    return cloud.move(spec, List.of(address), Samples.node(spec, "n1"), () -> true).getFirst();
+    return cloud
+        .move(spec, Samples.moves(List.of(address), Samples.node(spec, "n1")), () -> true)
+        .getFirst();
   }
 
   private Addresses.Place place(Address address) {

@@ -122,7 +122,7 @@ public abstract class AddressesContract {
   void aNewerEvaluationStopsEveryCall() {
     move("n1");
 
-    List<Moved> results = addresses().move(spec(), all(), node("n2"), () -> false);
+    List<Moved> results = addresses().move(spec(), Samples.moves(all(), node("n2")), () -> false);
 
     assertEquals(all().stream().map(a -> (Moved) new Moved.NotCurrent(a)).toList(), results);
     assertEquals(places(new Place.AtNode("n1")), locate());
@@ -147,7 +147,8 @@ public abstract class AddressesContract {
 
   @Test
   void unknownAddressIsRefusedAndTheOthersMove() {
-    List<Moved> results = addresses().move(spec(), withMissing(), node("n2"), () -> true);
+    List<Moved> results =
+        addresses().move(spec(), Samples.moves(withMissing(), node("n2")), () -> true);
 
     assertEquals(withMissing(), results.stream().map(Moved::address).toList());
     for (Moved each : results) {
@@ -229,7 +230,8 @@ public abstract class AddressesContract {
   @Test
   void emptyRequestsReturnEmptyResults() {
     assertEquals(List.of(), addresses().locate(spec(), List.of()));
-    assertEquals(List.of(), addresses().move(spec(), List.of(), node("n1"), () -> true));
+    assertEquals(
+        List.of(), addresses().move(spec(), Samples.moves(List.of(), node("n1")), () -> true));
     assertEquals(List.of(), release(List.of()));
   }
 
@@ -273,7 +275,7 @@ public abstract class AddressesContract {
   }
 
   private List<Moved> move(String node) {
-    return addresses().move(spec(), all(), node(node), () -> true);
+    return addresses().move(spec(), Samples.moves(all(), node(node)), () -> true);
   }
 
   private List<Moved> release(List<Address> addresses) {

@@ -224,6 +224,11 @@ public final class Samples {
     return spec.node(name).orElseThrow(() -> new IllegalArgumentException("no node " + name));
   }
 
+  /** The moves of addresses to one node, wherever they are now. */
+  public static List<Addresses.Move> moves(List<Address> addresses, NodeSpec target) {
+    return addresses.stream().map(address -> new Addresses.Move(address, target, false)).toList();
+  }
+
   /** The key's value, which must be there. */
   public static <V> V at(Map<String, V> map, String key) {
     @Nullable V value = map.get(key);

@@ -103,7 +103,9 @@ class MovesOfEachKindTest {
       Addresses cloud =
           OciAddresses.of(clients::virtualNetwork, OciTimeouts.DEFAULT, new PausesOnly());
       for (String node : List.of("n1", "n2")) {
-        assertEquals(accepted(all), cloud.move(spec, all, Samples.node(spec, node), () -> true));
+        assertEquals(
+            accepted(all),
+            cloud.move(spec, Samples.moves(all, Samples.node(spec, node)), () -> true));
         assertAllAt(new Place.AtNode(node), cloud.locate(spec, all));
       }
       new DryRunUpdates(clients.virtualNetwork(), clients.compute(), new PausesOnly())

@@ -3,6 +3,7 @@ package dev.handoff.oci.network;
 import dev.handoff.controller.port.Addresses;
 import dev.handoff.controller.port.Addresses.Moved;
 import dev.handoff.controller.port.Addresses.Place;
+import dev.handoff.controller.port.Samples;
 import dev.handoff.events.spec.Address;
 import dev.handoff.oci.attempt.OciTimeouts;
 import dev.handoff.testing.oci.Fault;
@@ -45,7 +46,9 @@ abstract class OciFaults {
   }
 
   Moved move(Address address, String node, BooleanSupplier current) {
-    return addresses.move(fixture.spec, List.of(address), fixture.node(node), current).getFirst();
+    return addresses
+        .move(fixture.spec, Samples.moves(List.of(address), fixture.node(node)), current)
+        .getFirst();
   }
 
   Moved release(Address address) {

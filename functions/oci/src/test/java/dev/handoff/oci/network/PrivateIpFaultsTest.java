@@ -8,6 +8,7 @@ import dev.handoff.controller.port.Addresses.Located;
 import dev.handoff.controller.port.Addresses.Moved;
 import dev.handoff.controller.port.Addresses.Place;
 import dev.handoff.controller.port.CloudUnavailableException;
+import dev.handoff.controller.port.Samples;
 import dev.handoff.events.spec.Address;
 import dev.handoff.events.spec.NodeSpec;
 import dev.handoff.testing.oci.Fault;
@@ -276,7 +277,8 @@ class PrivateIpFaultsTest extends OciFaults {
   void nodeWithoutInterfaceIsRefusedWithReason() {
     NodeSpec noVnic = NodeSpec.declared("bare", "ocid1.instance.x", null, Map.of());
 
-    Moved moved = addresses.move(fixture.spec, List.of(IP), noVnic, () -> true).getFirst();
+    Moved moved =
+        addresses.move(fixture.spec, Samples.moves(List.of(IP), noVnic), () -> true).getFirst();
 
     assertTrue(assertInstanceOf(Moved.Refused.class, moved).detail().contains("interface"));
   }

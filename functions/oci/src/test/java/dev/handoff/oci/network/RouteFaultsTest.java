@@ -192,7 +192,8 @@ class RouteFaultsTest extends OciFaults {
       many.add(Samples.route("r" + i, "10." + i + ".0.0/16", List.of(first())));
     }
 
-    List<Moved> moved = addresses.move(fixture.spec, many, fixture.node("n1"), () -> true);
+    List<Moved> moved =
+        addresses.move(fixture.spec, Samples.moves(many, fixture.node("n1")), () -> true);
 
     assertEquals(many.stream().map(each -> (Moved) new Moved.Accepted(each)).toList(), moved);
     assertEquals(10, fixture.vcn.rules(first()).size());

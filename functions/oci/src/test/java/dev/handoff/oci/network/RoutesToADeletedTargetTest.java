@@ -147,7 +147,8 @@ class RoutesToADeletedTargetTest extends OciFaults {
 
   private Moved moveFirstRoute(ClusterSpec spec) {
     return addresses
-        .move(spec, spec.addresses().limit(1).toList(), fixture.node("n2"), () -> true)
+        .move(
+            spec, Samples.moves(spec.addresses().limit(1).toList(), fixture.node("n2")), () -> true)
         .getFirst();
   }
 

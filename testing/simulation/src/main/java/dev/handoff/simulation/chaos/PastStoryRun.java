@@ -155,7 +155,7 @@ final class PastStoryRun {
   }
 
   private void requestMove(Machine target) {
-    cluster.operate(OperatorCommand.Move.ordinary(GROUP, target.name(), null));
+    cluster.operate(new OperatorCommand.Move(GROUP, target.name(), null, null, false));
   }
 
   private void injectFor(FaultKind kind, Machine node, Duration time) {

@@ -150,7 +150,7 @@ final class StoryRun {
         yield () -> {};
       }
       case MOVE -> {
-        cluster.operate(OperatorCommand.Move.ordinary(group, other().name(), null));
+        cluster.operate(new OperatorCommand.Move(group, other().name(), null, null, false));
         yield () -> cluster.operate(new OperatorCommand.Clear(group, null));
       }
       case CLEANUP -> {

@@ -134,7 +134,7 @@ class EndOfMaintenanceTest extends ScriptedCluster {
   @Test
   void anEarlierMoveToTheFormerOwnerIsWithdrawn() {
     start(SINGLE);
-    operate(OperatorCommand.Move.ordinary("web", "a", null));
+    operate(TestRecords.move("web", "a", null));
     maintenance(true);
     moveManually();
 

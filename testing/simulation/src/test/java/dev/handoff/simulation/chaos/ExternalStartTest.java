@@ -2,8 +2,8 @@ package dev.handoff.simulation.chaos;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.handoff.controller.TestRecords;
 import dev.handoff.events.ClusterEvent;
-import dev.handoff.events.OperatorCommand;
 import dev.handoff.events.Warning;
 import dev.handoff.events.WarningKind;
 import dev.handoff.simulation.fault.FaultKind;
@@ -32,7 +32,7 @@ final class ExternalStartTest extends ScriptedCluster {
     apply(boot(SPEC));
     pass(Duration.ofMinutes(2));
     Runnable repair = begin("b", FaultKind.SERVICE_AILS);
-    operate(OperatorCommand.Move.ordinary("web", "b", null));
+    operate(TestRecords.move("web", "b", null));
     return repair;
   }
 

@@ -3,9 +3,9 @@ package dev.handoff.simulation.chaos;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.handoff.controller.TestRecords;
 import dev.handoff.controller.selection.PlacementPreview;
 import dev.handoff.controller.warning.Conditions;
-import dev.handoff.events.OperatorCommand;
 import dev.handoff.events.WarningKind;
 import dev.handoff.simulation.fault.FaultKind;
 import dev.handoff.simulation.invariant.Fact;
@@ -45,7 +45,7 @@ final class FailedStopOnBackupTest extends ScriptedCluster {
   private Runnable moveAlthoughTheStopFails(String spec) {
     start(spec);
     Runnable repair = begin("a", FaultKind.STOP_FAILS);
-    operate(OperatorCommand.Move.ordinary("web", "b", null));
+    operate(TestRecords.move("web", "b", null));
     pass(Duration.ofMinutes(3));
     return repair;
   }

@@ -3,8 +3,8 @@ package dev.handoff.simulation.chaos;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.handoff.controller.TestRecords;
 import dev.handoff.events.Alert;
-import dev.handoff.events.OperatorCommand;
 import dev.handoff.simulation.fault.FaultKind;
 import dev.handoff.simulation.invariant.Fact;
 import java.time.Duration;
@@ -106,7 +106,7 @@ class FlappingTest extends ScriptedCluster {
     serve(SPEC.replace("runs: everywhere", "start-timeout: 60s"));
 
     for (int i = 0; i < 40; i++) {
-      operate(OperatorCommand.Move.ordinary("web", i % 2 == 0 ? "b" : "a", null));
+      operate(TestRecords.move("web", i % 2 == 0 ? "b" : "a", null));
       pass(Duration.ofSeconds(25));
     }
 

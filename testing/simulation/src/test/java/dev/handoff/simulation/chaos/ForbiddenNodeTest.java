@@ -6,11 +6,11 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.handoff.controller.TestRecords;
 import dev.handoff.controller.evaluation.Operator;
 import dev.handoff.controller.serving.Serving;
 import dev.handoff.controller.serving.Takeover;
 import dev.handoff.events.ClusterEvent;
-import dev.handoff.events.OperatorCommand;
 import dev.handoff.events.Warning;
 import dev.handoff.events.WarningKind;
 import dev.handoff.events.spec.ClusterSpec;
@@ -109,7 +109,7 @@ class ForbiddenNodeTest extends ScriptedCluster {
     apply(bootForbidding(spelling, "c"));
     pass(Duration.ofMinutes(2));
 
-    Operator.Reply reply = operate(OperatorCommand.Move.ordinary("web", "c", null));
+    Operator.Reply reply = operate(TestRecords.move("web", "c", null));
 
     assertInstanceOf(Operator.Reply.Refused.class, reply);
   }

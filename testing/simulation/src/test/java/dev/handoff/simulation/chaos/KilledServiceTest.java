@@ -3,8 +3,8 @@ package dev.handoff.simulation.chaos;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.handoff.controller.TestRecords;
 import dev.handoff.events.ClusterEvent;
-import dev.handoff.events.OperatorCommand;
 import dev.handoff.simulation.fault.FaultKind;
 import dev.handoff.simulation.invariant.Fact;
 import java.time.Duration;
@@ -46,7 +46,7 @@ final class KilledServiceTest extends ScriptedCluster {
   @Test
   void theLogTheHistoryAndTheMailOfAMoveReportItsKill() {
     startWithASlowStop(PAIR);
-    operate(OperatorCommand.Move.ordinary("web", "b", null));
+    operate(TestRecords.move("web", "b", null));
     pass(Duration.ofHours(1));
 
     assertTrue(log.stream().anyMatch(line -> line.endsWith("httpd is killed: " + REASON)));
@@ -119,10 +119,10 @@ final class KilledServiceTest extends ScriptedCluster {
   @Test
   void theMailOfALaterMoveDoesNotRepeatTheKill() {
     startWithASlowStop(PAIR);
-    operate(OperatorCommand.Move.ordinary("web", "b", null));
+    operate(TestRecords.move("web", "b", null));
     pass(Duration.ofMinutes(2));
     mails.clear();
-    operate(OperatorCommand.Move.ordinary("web", "a", null));
+    operate(TestRecords.move("web", "a", null));
 
     assertEquals(List.of("a"), running("httpd"));
     assertEquals(List.of(), mails);

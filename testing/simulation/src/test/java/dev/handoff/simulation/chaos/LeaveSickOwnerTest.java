@@ -2,6 +2,7 @@ package dev.handoff.simulation.chaos;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.handoff.controller.TestRecords;
 import dev.handoff.controller.serving.ServiceStatus.State;
 import dev.handoff.controller.serving.Serving;
 import dev.handoff.events.ClusterEvent;
@@ -39,7 +40,7 @@ class LeaveSickOwnerTest extends ScriptedCluster {
               migration-threshold: 1
       """;
 
-  private static final OperatorCommand MOVE_TO_B = OperatorCommand.Move.ordinary("web", "b", null);
+  private static final OperatorCommand MOVE_TO_B = TestRecords.move("web", "b", null);
   private static final OperatorCommand CLEANUP = new OperatorCommand.Cleanup("web", null);
 
   @Test
@@ -78,7 +79,7 @@ class LeaveSickOwnerTest extends ScriptedCluster {
   @Test
   void aCleanupAfterTheMoveDoesNotSendTheGroupBack() {
     blockTheOwnerBothWays(SPEC.replace("runs: everywhere", "start-timeout: 20s"));
-    operate(OperatorCommand.Move.ordinary("web", null, null));
+    operate(TestRecords.move("web", null, null));
     pass(Duration.ofMinutes(1));
 
     operate(CLEANUP);
@@ -178,7 +179,7 @@ class LeaveSickOwnerTest extends ScriptedCluster {
   void aMoveRedirectsAStartThatHangs(@Nullable String target) {
     moveIntoAHangingStart();
 
-    operate(OperatorCommand.Move.ordinary("web", target, null));
+    operate(TestRecords.move("web", target, null));
     pass(Duration.ofSeconds(5));
 
     assertEquals("a", record().group("web").owner());

@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.handoff.controller.TestRecords;
-import dev.handoff.events.OperatorCommand;
 import dev.handoff.simulation.fault.FaultKind;
 import dev.handoff.simulation.invariant.LostTime;
 import dev.handoff.simulation.invariant.OutageCause;
@@ -83,7 +82,7 @@ class LostSecondsTest extends ScriptedCluster {
   @Test
   void aSwitchoverTakesTheServiceFromAWorkingOwner() {
     start(SPEC);
-    operate(OperatorCommand.Move.ordinary("web", "b", null));
+    operate(TestRecords.move("web", "b", null));
     pass(Duration.ofMinutes(1));
 
     LostTime lost = onlyOutage(OutageCause.SWITCHOVER);

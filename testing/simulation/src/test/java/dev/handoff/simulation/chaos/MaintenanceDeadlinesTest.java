@@ -4,9 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.handoff.controller.TestRecords;
 import dev.handoff.controller.record.Phase;
 import dev.handoff.events.ClusterEvent;
-import dev.handoff.events.OperatorCommand;
 import dev.handoff.events.spec.Service;
 import dev.handoff.simulation.fault.FaultKind;
 import dev.handoff.simulation.invariant.Fact;
@@ -72,7 +72,7 @@ final class MaintenanceDeadlinesTest extends ScriptedCluster {
 
   /** Maintenance is refused during a handover, unless the outage has paged. */
   private void moveAndAwaitPage() {
-    operate(OperatorCommand.Move.ordinary("web", "b", null));
+    operate(TestRecords.move("web", "b", null));
     while (criticalWarnings().isEmpty()) {
       pass(Duration.ofSeconds(1));
     }

@@ -3,7 +3,7 @@ package dev.handoff.simulation.chaos;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import dev.handoff.events.OperatorCommand;
+import dev.handoff.controller.TestRecords;
 import dev.handoff.simulation.fault.Fault;
 import dev.handoff.simulation.fault.FaultKind;
 import dev.handoff.simulation.fault.Provider;
@@ -47,10 +47,7 @@ final class ManyGroupsTest {
       cloud.moveWithoutLag();
       apply(boot(spec));
       pass(Duration.ofMinutes(1));
-      record()
-          .groups()
-          .keySet()
-          .forEach(group -> operate(OperatorCommand.Move.ordinary(group, "a", null)));
+      record().groups().keySet().forEach(group -> operate(TestRecords.move(group, "a", null)));
       pass(Duration.ofSeconds(30));
       callsNanos.clear();
       cloud.faults().begin(new Fault(FaultKind.CLOUD_SLOW, queue.nowNanos(), 0, 0, 0, 1, 0));

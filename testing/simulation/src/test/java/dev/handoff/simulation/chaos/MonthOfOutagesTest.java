@@ -5,6 +5,7 @@ import static dev.handoff.simulation.chaos.RecordedCluster.timeOf;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.handoff.controller.TestRecords;
 import dev.handoff.controller.history.Interruption;
 import dev.handoff.controller.history.Interruption.Kind;
 import dev.handoff.events.OperatorCommand;
@@ -98,7 +99,7 @@ class MonthOfOutagesTest {
       case 1 -> pair.suffer(FaultKind.NODE_CRASH, owner, Duration.ofMinutes(2));
       case 2 -> cluster.failOnce(FaultKind.SERVICE_HANGS, cluster.machine(owner));
       default -> {
-        cluster.operate(OperatorCommand.Move.ordinary(GROUP, null, null));
+        cluster.operate(TestRecords.move(GROUP, null, null));
         pair.pass(Duration.ofMinutes(2));
         cluster.operate(new OperatorCommand.Clear(GROUP, null));
       }

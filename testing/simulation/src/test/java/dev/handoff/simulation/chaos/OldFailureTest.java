@@ -2,6 +2,7 @@ package dev.handoff.simulation.chaos;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.handoff.controller.TestRecords;
 import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.DeletionPolicy;
 import dev.handoff.events.OperatorCommand;
@@ -32,7 +33,7 @@ final class OldFailureTest extends ScriptedCluster {
     start(SPEC);
     fault("a", FaultKind.SERVICE_CRASH).run();
     operate(new OperatorCommand.Cleanup("web", null));
-    operate(OperatorCommand.Move.ordinary("web", "a", null));
+    operate(TestRecords.move("web", "a", null));
     pass(Duration.ofMinutes(1));
     operate(new OperatorCommand.Clear("web", null));
   }

@@ -5,10 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.handoff.controller.TestRecords;
 import dev.handoff.controller.evaluation.Operator;
 import dev.handoff.controller.selection.PlacementPreview;
 import dev.handoff.events.ClusterEvent;
-import dev.handoff.events.OperatorCommand;
 import dev.handoff.events.Warning;
 import dev.handoff.events.WarningKind;
 import dev.handoff.simulation.fault.FaultKind;
@@ -97,7 +97,7 @@ final class OptionalServiceTest extends ScriptedCluster {
     start(EVERYWHERE);
     breakService("b", EXPORTER);
 
-    Operator.Reply reply = operate(OperatorCommand.Move.ordinary("web", "b", null));
+    Operator.Reply reply = operate(TestRecords.move("web", "b", null));
 
     assertInstanceOf(Operator.Reply.Done.class, reply);
     assertEquals(List.of("b"), running("httpd"));
@@ -117,7 +117,7 @@ final class OptionalServiceTest extends ScriptedCluster {
     start(ON_OWNER + "defaults: {migration-threshold: 0}");
     begin("b", FaultKind.START_FAILS, EXPORTER);
 
-    operate(OperatorCommand.Move.ordinary("web", "b", null));
+    operate(TestRecords.move("web", "b", null));
     pass(Duration.ofMinutes(3));
 
     assertEquals(List.of(), events(ClusterEvent.StartFailed.class));
@@ -184,7 +184,7 @@ final class OptionalServiceTest extends ScriptedCluster {
     start(ON_OWNER);
     begin("b", FaultKind.START_HANGS, EXPORTER);
 
-    operate(OperatorCommand.Move.ordinary("web", "b", null));
+    operate(TestRecords.move("web", "b", null));
     pass(Duration.ofSeconds(40));
 
     assertEquals("b", events(ClusterEvent.OwnerChanged.class).getLast().to());

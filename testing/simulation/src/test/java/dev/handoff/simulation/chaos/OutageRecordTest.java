@@ -11,6 +11,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.handoff.controller.TestRecords;
 import dev.handoff.controller.history.Interruption;
 import dev.handoff.controller.history.Interruption.Kind;
 import dev.handoff.controller.history.Interruptions;
@@ -170,7 +171,7 @@ class OutageRecordTest {
         FENCED,
         Provider.AWS,
         pair -> {
-          pair.cluster.operate(OperatorCommand.Move.ordinary(GROUP, "node-b", null));
+          pair.cluster.operate(TestRecords.move(GROUP, "node-b", null));
           pair.pass(ofMinutes(2));
 
           assertEquals(List.of(Kind.PLANNED), kinds(pair));
@@ -185,7 +186,7 @@ class OutageRecordTest {
         pair -> {
           pair.inject(FaultKind.START_FAILS, "node-b");
 
-          pair.cluster.operate(OperatorCommand.Move.ordinary(GROUP, "node-b", null));
+          pair.cluster.operate(TestRecords.move(GROUP, "node-b", null));
           pair.pass(ofMinutes(3));
 
           assertEquals(List.of(Kind.UNPLANNED), kinds(pair));
@@ -200,7 +201,7 @@ class OutageRecordTest {
         pair -> {
           pair.inject(FaultKind.NODE_FREEZE, "node-a");
 
-          pair.cluster.operate(OperatorCommand.Move.ordinary(GROUP, "node-b", null));
+          pair.cluster.operate(TestRecords.move(GROUP, "node-b", null));
           pair.pass(ofMinutes(3));
 
           assertEquals(List.of(Kind.UNPLANNED), kinds(pair));
@@ -294,7 +295,7 @@ class OutageRecordTest {
         Provider.AWS,
         pair -> {
           for (String node : List.of("node-b", "node-a")) {
-            pair.cluster.operate(OperatorCommand.Move.ordinary(GROUP, node, null));
+            pair.cluster.operate(TestRecords.move(GROUP, node, null));
             pair.pass(ofMinutes(2));
           }
           JournalEntry first =

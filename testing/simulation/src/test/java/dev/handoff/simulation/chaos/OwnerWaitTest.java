@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.handoff.controller.TestRecords;
 import dev.handoff.controller.explain.Explain;
 import dev.handoff.events.Cause;
 import dev.handoff.events.ClusterEvent;
@@ -321,7 +322,7 @@ class OwnerWaitTest extends ScriptedCluster {
   void aManualMoveEndsTheWait() {
     beginWaitForDeadOwner();
 
-    operate(OperatorCommand.Move.ordinary("web", "a", null));
+    operate(TestRecords.move("web", "a", null));
     pass(Duration.ofSeconds(1));
 
     assertEquals("a", ownerOf("web"));

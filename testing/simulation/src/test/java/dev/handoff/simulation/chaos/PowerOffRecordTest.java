@@ -7,11 +7,11 @@ import static java.time.Duration.ofMinutes;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.handoff.controller.TestRecords;
 import dev.handoff.controller.explain.Explain;
 import dev.handoff.controller.liveness.Evidence;
 import dev.handoff.events.Alert;
 import dev.handoff.events.ClusterEvent.NodePoweredOff;
-import dev.handoff.events.OperatorCommand;
 import dev.handoff.simulation.fault.FaultKind;
 import dev.handoff.simulation.fault.Provider;
 import java.time.Duration;
@@ -57,7 +57,7 @@ class PowerOffRecordTest {
         pair -> {
           pair.inject(FaultKind.STOP_FAILS, "node-a");
 
-          pair.cluster.operate(OperatorCommand.Move.ordinary(GROUP, "node-b", null));
+          pair.cluster.operate(TestRecords.move(GROUP, "node-b", null));
           pair.pass(ofMinutes(5));
 
           assertEquals(List.of("it could not stop group1"), reasons(pair));

@@ -196,9 +196,9 @@ final class ProbationTest extends ScriptedCluster {
   @Test
   void aQuickRebootIsRolledBackEvenToANodeThatWouldLoseATie() {
     start(PAIR.replace("link: {}", ""));
-    operate(OperatorCommand.Move.ordinary("web", "b", null));
+    operate(TestRecords.move("web", "b", null));
     pass(Duration.ofMinutes(2));
-    operate(OperatorCommand.Move.ordinary("web", "a", null));
+    operate(TestRecords.move("web", "a", null));
     while (!"a".equals(events(ClusterEvent.OwnerChanged.class).getLast().to())) {
       pass(Duration.ofMillis(100));
     }
@@ -393,7 +393,7 @@ final class ProbationTest extends ScriptedCluster {
     start(TRIO + "    outside-check: {tcp: 80}\n");
     begin("b", FaultKind.DROPS_CLIENTS);
 
-    operate(OperatorCommand.Move.ordinary("web", null, null));
+    operate(TestRecords.move("web", null, null));
 
     assertEquals(List.of("c"), running("httpd"));
   }
@@ -403,7 +403,7 @@ final class ProbationTest extends ScriptedCluster {
     start(PAIR + "    outside-check: {tcp: 80, interval: 20s, timeout: 10s}\n");
     begin("b", FaultKind.DROPS_CLIENTS);
 
-    operate(OperatorCommand.Move.ordinary("web", "b", null));
+    operate(TestRecords.move("web", "b", null));
 
     assertEquals(List.of("a"), running("httpd"));
   }
@@ -414,7 +414,7 @@ final class ProbationTest extends ScriptedCluster {
     Runnable open = begin("b", FaultKind.DROPS_CLIENTS);
     queue.after(Duration.ofSeconds(10), open);
 
-    operate(OperatorCommand.Move.ordinary("web", "b", null));
+    operate(TestRecords.move("web", "b", null));
 
     assertEquals(List.of("b"), running("httpd"));
   }
@@ -430,7 +430,7 @@ final class ProbationTest extends ScriptedCluster {
             """);
     begin("b", FaultKind.DROPS_CLIENTS);
 
-    operate(OperatorCommand.Move.ordinary("db", "b", null));
+    operate(TestRecords.move("db", "b", null));
 
     assertEquals(List.of("a"), running("httpd"));
     assertEquals(List.of("a"), running("sql"));
@@ -552,7 +552,7 @@ final class ProbationTest extends ScriptedCluster {
   @Test
   void theStandbyThatCancelledAMoveHoldsIfTheOwnerThenReboots() {
     start(PAIR);
-    operate(OperatorCommand.Move.ordinary("web", "b", null));
+    operate(TestRecords.move("web", "b", null));
     while (!"b".equals(record().group("web").owner())) {
       pass(Duration.ofMillis(1));
     }

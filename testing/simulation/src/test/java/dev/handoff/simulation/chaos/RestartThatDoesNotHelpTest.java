@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.handoff.controller.TestRecords;
 import dev.handoff.events.ClusterEvent;
-import dev.handoff.events.OperatorCommand;
 import dev.handoff.events.ResourceReport;
 import dev.handoff.simulation.fault.FaultKind;
 import dev.handoff.simulation.invariant.Fact;
@@ -107,11 +106,11 @@ final class RestartThatDoesNotHelpTest extends ScriptedCluster {
   void aSlowApplicationKeepsItsTimeAtAMoveToANodeWhereItHasHung() {
     start(SPEC);
     fault("a", FaultKind.SERVICE_FAILS).run();
-    operate(OperatorCommand.Move.ordinary("web", "b", null));
+    operate(TestRecords.move("web", "b", null));
     pass(Duration.ofMinutes(2));
     isSlow = true;
 
-    operate(OperatorCommand.Move.ordinary("web", "a", null));
+    operate(TestRecords.move("web", "a", null));
 
     assertEquals(List.of("a"), running("httpd"));
     assertEquals(List.of(), failedStarts());

@@ -3,6 +3,7 @@ package dev.handoff.simulation.chaos;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.handoff.controller.TestRecords;
 import dev.handoff.controller.explain.Explain;
 import dev.handoff.controller.record.Page;
 import dev.handoff.events.Alert;
@@ -93,7 +94,7 @@ final class RetriesTest extends ScriptedCluster {
   /** Lets a switchover to b fail, and repairs b without a cleanup. */
   private void failSwitchover() {
     Runnable repair = begin("b", FaultKind.SERVICE_AILS);
-    operate(OperatorCommand.Move.ordinary("web", "b", null));
+    operate(TestRecords.move("web", "b", null));
     pass(Duration.ofMinutes(1));
     repair.run();
     pass(Duration.ofMinutes(2));
@@ -198,7 +199,7 @@ final class RetriesTest extends ScriptedCluster {
     start(SPEC);
     strandOnBrokenBackup();
 
-    operate(OperatorCommand.Move.ordinary("web", "b", null));
+    operate(TestRecords.move("web", "b", null));
     pass(Duration.ofSeconds(30));
 
     assertEquals(List.of(), triedNodes());
@@ -485,7 +486,7 @@ final class RetriesTest extends ScriptedCluster {
   void anAttemptOnABackupThatIsStillClosedIsUndone() {
     start(CHECKED);
     begin("b", FaultKind.DROPS_CLIENTS);
-    operate(OperatorCommand.Move.ordinary("web", "b", null));
+    operate(TestRecords.move("web", "b", null));
     pass(Duration.ofMinutes(3));
 
     fault("a", FaultKind.DROPS_CLIENTS);

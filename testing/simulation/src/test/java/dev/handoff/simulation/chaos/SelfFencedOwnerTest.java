@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.handoff.controller.TestRecords;
 import dev.handoff.events.Cause;
 import dev.handoff.events.ClusterEvent.GroupStopped;
 import dev.handoff.events.ClusterEvent.HandoverBegun;
@@ -171,7 +172,7 @@ class SelfFencedOwnerTest extends ScriptedCluster {
   void theGroupRestartsInPlaceIfTheCloudHasRefusedTheBackup() {
     start(SPEC);
     cloud.addresses().forbid("eni-0b");
-    operate(OperatorCommand.Move.ordinary("web", "b", null));
+    operate(TestRecords.move("web", "b", null));
     pass(Duration.ofMinutes(3));
 
     cutOffBriefly("a");

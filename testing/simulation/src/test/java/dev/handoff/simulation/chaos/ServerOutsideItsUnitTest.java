@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.handoff.controller.TestRecords;
 import dev.handoff.controller.port.Addresses.Place;
-import dev.handoff.events.OperatorCommand;
 import dev.handoff.events.spec.Address;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.simulation.fault.FaultKind;
@@ -105,7 +104,7 @@ final class ServerOutsideItsUnitTest extends ScriptedCluster {
   void aMoveToAnotherNodeEndsTheWait() {
     applyFirstSpec(boot(SPEC));
 
-    operate(OperatorCommand.Move.ordinary("web", "b", null));
+    operate(TestRecords.move("web", "b", null));
     pass(Duration.ofSeconds(20));
 
     assertEquals(new Place.AtNode("b"), placeOfAddress());

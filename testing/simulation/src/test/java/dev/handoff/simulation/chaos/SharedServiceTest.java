@@ -4,10 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.handoff.controller.TestRecords;
 import dev.handoff.controller.alert.Alerts;
 import dev.handoff.controller.operation.ApplyPreview;
 import dev.handoff.events.ClusterEvent;
-import dev.handoff.events.OperatorCommand;
 import dev.handoff.simulation.fault.FaultKind;
 import dev.handoff.simulation.invariant.Fact;
 import java.time.Duration;
@@ -168,7 +168,7 @@ final class SharedServiceTest extends ScriptedCluster {
   void aMoveMustNameOneOfTheGroups() {
     serve(HEAD + LEFT + RIGHT);
 
-    String reply = operate(OperatorCommand.Move.ordinary("httpd", "b", null)).toString();
+    String reply = operate(TestRecords.move("httpd", "b", null)).toString();
 
     assertTrue(reply.contains("name one of them: left, right"), reply);
   }

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.handoff.controller.TestRecords;
 import dev.handoff.controller.evaluation.Operator;
 import dev.handoff.controller.record.Page;
 import dev.handoff.controller.record.Phase;
@@ -91,7 +92,7 @@ class ShortOutagesTest extends ScriptedCluster {
     for (int i = 0; i < 5; i++) {
       failEverywhere(20, 80);
       operate(new OperatorCommand.Cleanup("web", null));
-      operate(OperatorCommand.Move.ordinary("web", owner().equals("a") ? "b" : "a", null));
+      operate(TestRecords.move("web", owner().equals("a") ? "b" : "a", null));
       pass(Duration.ofSeconds(20));
     }
 
@@ -114,7 +115,7 @@ class ShortOutagesTest extends ScriptedCluster {
 
     for (int i = 0; i < 12; i++) {
       String other = "a".equals(record().group("db").owner()) ? "b" : "a";
-      operate(OperatorCommand.Move.ordinary("db", other, null));
+      operate(TestRecords.move("db", other, null));
       pass(Duration.ofSeconds(60));
     }
 
@@ -152,7 +153,7 @@ class ShortOutagesTest extends ScriptedCluster {
   void inThatTimeMaintenanceStillWaitsForTheEndOfASwitchover() {
     pageTwice(PROXY.replace("runs: everywhere", "stop-timeout: 5s"));
     operate(new OperatorCommand.Cleanup("web", null));
-    operate(OperatorCommand.Move.ordinary("web", owner().equals("a") ? "b" : "a", null));
+    operate(TestRecords.move("web", owner().equals("a") ? "b" : "a", null));
     for (int i = 0; i < 3000 && !(record().group("web").phase() instanceof Phase.Starting); i++) {
       pass(Duration.ofMillis(10));
     }

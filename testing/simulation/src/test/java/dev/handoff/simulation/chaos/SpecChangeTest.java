@@ -232,7 +232,7 @@ class SpecChangeTest extends ScriptedCluster {
     pass(Duration.ofMinutes(1));
     long epoch = record().group("shop").epoch();
 
-    operate(OperatorCommand.Move.ordinary("shop", "b", null));
+    operate(TestRecords.move("shop", "b", null));
     pass(Duration.ofSeconds(30));
 
     assertEquals(epoch, record().group("shop").epoch());

@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.handoff.controller.TestRecords;
 import dev.handoff.controller.port.Addresses.Place;
 import dev.handoff.events.ClusterEvent;
-import dev.handoff.events.OperatorCommand;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.simulation.fault.Fault;
 import dev.handoff.simulation.fault.FaultKind;
@@ -41,7 +40,7 @@ class StaleReadTest extends ScriptedCluster {
   void moveBackIsReportedOnlyWhenTheAddressIsBack(String address) {
     start(SPEC.replace("ADDRESS", address));
     cloud.faults().begin(new Fault(FaultKind.CLOUD_STALE, 0, 0, 0, 0, 1, 0));
-    functions.operate("c", OperatorCommand.Move.ordinary("web", "b", null), _ -> {});
+    functions.operate("c", TestRecords.move("web", "b", null), _ -> {});
     passUntil(() -> place().equals(new Place.AtNode("b")));
 
     functions.operate("c", TestRecords.standby("b"), _ -> {});

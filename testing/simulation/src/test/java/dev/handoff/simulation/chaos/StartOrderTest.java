@@ -8,7 +8,6 @@ import dev.handoff.controller.TestRecords;
 import dev.handoff.controller.port.Addresses.Place;
 import dev.handoff.controller.record.Assignment;
 import dev.handoff.events.Hold;
-import dev.handoff.events.OperatorCommand;
 import dev.handoff.events.spec.Address;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.simulation.fault.Fault;
@@ -55,14 +54,14 @@ class StartOrderTest extends OrderedCluster {
     assertEquals(
         List.of(
             "stop httpd a", "stop db a", "stop fs a", "start fs b", "start db a", "start httpd a"),
-        actionsAfter(() -> operate(OperatorCommand.Move.ordinary("fs", "b", null))));
+        actionsAfter(() -> operate(TestRecords.move("fs", "b", null))));
   }
 
   @Test
   void firstGroupRunsOnIfItsMoveIsUndoneBeforeItHasStopped() {
     start(spec(true, true, false));
     ownersOnStandby.clear();
-    operate(OperatorCommand.Move.ordinary("fs", "b", null));
+    operate(TestRecords.move("fs", "b", null));
 
     assertEquals(RESTART_AFTER_FS, actionsAfter(() -> operate(TestRecords.standby("b"))));
     assertEquals(Set.of("b"), ownersOnStandby);
@@ -71,7 +70,7 @@ class StartOrderTest extends OrderedCluster {
   @Test
   void laterGroupsWhoseMoveIsUndoneStillStopInOrder() {
     start(spec(true, true, true));
-    operate(OperatorCommand.Move.ordinary("fs", "b", null));
+    operate(TestRecords.move("fs", "b", null));
 
     assertEquals(RESTART_AFTER_FS, actionsAfter(() -> operate(TestRecords.standby("b"))));
   }
@@ -137,7 +136,7 @@ class StartOrderTest extends OrderedCluster {
                     "groups:\n  ip: {resources: {ip: {type: elastic-ip, allocation: eipalloc-1}}}\n")
             + "  - {type: order, first: db, then: ip}\n");
     Address address = record().spec().addresses().findFirst().orElseThrow();
-    operate(OperatorCommand.Move.ordinary("ip", "a", null));
+    operate(TestRecords.move("ip", "a", null));
     pass(Duration.ofMinutes(1));
 
     operate(TestRecords.standby("a"));

@@ -2,9 +2,9 @@ package dev.handoff.simulation.chaos;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import dev.handoff.controller.TestRecords;
 import dev.handoff.events.Cause;
 import dev.handoff.events.ClusterEvent;
-import dev.handoff.events.OperatorCommand;
 import dev.handoff.simulation.fault.FaultKind;
 import dev.handoff.simulation.fault.Provider;
 import dev.handoff.simulation.invariant.Fact;
@@ -87,7 +87,7 @@ final class StoreReturnsTest {
     playWithEachSeed(
         settings,
         story -> {
-          story.operate(OperatorCommand.Move.ordinary("web", "b", null));
+          story.operate(TestRecords.move("web", "b", null));
           story.pass(story.random.between(Duration.ZERO, Duration.ofSeconds(8)));
           story.loseStore();
           story.pass(Duration.ofSeconds(90));
@@ -103,7 +103,7 @@ final class StoreReturnsTest {
         Settings.FENCING,
         story -> {
           story.begin("a", FaultKind.REPLIES_LOST);
-          story.operate(OperatorCommand.Move.ordinary("web", "b", null));
+          story.operate(TestRecords.move("web", "b", null));
           story.pass(Duration.ofSeconds(90));
 
           story.expectServedBy("b");

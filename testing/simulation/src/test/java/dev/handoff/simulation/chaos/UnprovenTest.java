@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 
 import dev.handoff.config.SpecReader;
 import dev.handoff.config.SpecResult;
+import dev.handoff.controller.TestRecords;
 import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.ClusterEvent.UnknownTimeEnded.Why;
 import dev.handoff.events.OperatorCommand;
@@ -97,7 +98,7 @@ final class UnprovenTest extends ScriptedCluster {
   void anOperatorCanMoveAGroupWhoseAddedServiceFailsOnAllNodes() {
     addExporterThatCannotStart(HTTPD, EXPORTER.replace("]}", "], runs: everywhere}"));
 
-    operate(OperatorCommand.Move.ordinary("web", "b", null));
+    operate(TestRecords.move("web", "b", null));
 
     assertEquals(List.of("b"), running("httpd"));
   }
@@ -201,7 +202,7 @@ final class UnprovenTest extends ScriptedCluster {
   void aMoveWithAMistypedMonitorPagesNobody() {
     startAndMistypeMonitor();
 
-    operate(OperatorCommand.Move.ordinary("web", "b", null));
+    operate(TestRecords.move("web", "b", null));
 
     assertEquals(List.of("b"), running("httpd"));
     assertEquals(List.of(), criticalWarnings());
@@ -221,7 +222,7 @@ final class UnprovenTest extends ScriptedCluster {
   void aServiceThatWaitsForAMistypedMonitorPagesWithoutDelay() {
     startAndMistypeMonitor(", " + EXPORTER);
 
-    operate(OperatorCommand.Move.ordinary("web", "b", null));
+    operate(TestRecords.move("web", "b", null));
     pass(Duration.ofSeconds(58));
 
     assertEquals(WarningKind.GROUP_DOWN, criticalWarnings().getFirst().kind());
@@ -261,7 +262,7 @@ final class UnprovenTest extends ScriptedCluster {
     pass(Duration.ofMinutes(1));
     begin("b", FaultKind.START_HANGS);
 
-    operate(OperatorCommand.Move.ordinary("web", "b", null));
+    operate(TestRecords.move("web", "b", null));
     pass(Duration.ofSeconds(58));
 
     assertEquals(WarningKind.GROUP_DOWN, criticalWarnings().getFirst().kind());

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.handoff.controller.TestRecords;
 import dev.handoff.controller.evaluation.Trigger;
 import dev.handoff.events.Alert;
 import dev.handoff.events.Cause;
@@ -221,7 +222,7 @@ class FailoverAndAlertInTimeTest {
   @CsvSource({"-INFINITY, false", "-5000, true"})
   void aManualMoveOutweighsOnlyAFiniteRule(String score, boolean excused) {
     losesGateway(score);
-    cluster.grants(OperatorCommand.Move.ordinary("web", "node-a", null));
+    cluster.grants(TestRecords.move("web", "node-a", null));
 
     isDropped(600, "node-a", "node-b");
 

@@ -58,7 +58,7 @@ class OperatorIntentTest {
   void aMoveToANodeLiftsItsBan() {
     cluster.grants(BAN);
 
-    cluster.grants(OperatorCommand.Move.ordinary("web", "node-b", null));
+    cluster.grants(TestRecords.move("web", "node-b", null));
 
     assertFalse(intent().possiblyExcludes("web", "node-b"));
   }

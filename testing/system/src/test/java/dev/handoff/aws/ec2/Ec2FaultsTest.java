@@ -173,8 +173,7 @@ class Ec2FaultsTest {
 
     addresses.move(
         world.spec,
-        List.of(world.eip()),
-        node("n1"),
+        Samples.moves(List.of(world.eip()), node("n1")),
         () -> front.calls("AssociateAddress").isEmpty());
 
     assertEquals(1, front.calls("AssociateAddress").size());
@@ -254,7 +253,10 @@ class Ec2FaultsTest {
 
     Moved result =
         addresses
-            .move(world.spec, List.of(world.eip()), node("n1"), () -> asked.incrementAndGet() < 4)
+            .move(
+                world.spec,
+                Samples.moves(List.of(world.eip()), node("n1")),
+                () -> asked.incrementAndGet() < 4)
             .getFirst();
 
     assertEquals(new Moved.NotCurrent(world.eip()), result);
@@ -269,8 +271,7 @@ class Ec2FaultsTest {
         addresses
             .move(
                 world.spec,
-                List.of(world.eip()),
-                node("n1"),
+                Samples.moves(List.of(world.eip()), node("n1")),
                 () -> {
                   throw new CloudUnavailableException(
                       "the store is away", new IllegalStateException());
@@ -388,7 +389,10 @@ class Ec2FaultsTest {
   void refusesNodeWithoutInterfaceWithReason() {
     NodeSpec bare = NodeSpec.declared("bare", "i-1", null, Map.of());
 
-    Moved result = addresses.move(world.spec, List.of(world.eip()), bare, () -> true).getFirst();
+    Moved result =
+        addresses
+            .move(world.spec, Samples.moves(List.of(world.eip()), bare), () -> true)
+            .getFirst();
 
     assertTrue(assertInstanceOf(Moved.Refused.class, result).detail().contains("interface"));
   }
@@ -429,7 +433,9 @@ class Ec2FaultsTest {
   }
 
   private Moved move(Address address) {
-    return addresses.move(world.spec, List.of(address), node("n1"), () -> true).getFirst();
+    return addresses
+        .move(world.spec, Samples.moves(List.of(address), node("n1")), () -> true)
+        .getFirst();
   }
 
   private NodeSpec node(String name) {

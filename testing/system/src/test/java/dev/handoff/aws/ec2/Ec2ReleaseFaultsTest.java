@@ -56,7 +56,7 @@ class Ec2ReleaseFaultsTest {
   void heal() {
     front.heal();
     List<Address> both = List.of(world.eip(), world.route());
-    addresses.move(world.spec, both, Samples.node(world.spec, "n1"), () -> true);
+    addresses.move(world.spec, Samples.moves(both, Samples.node(world.spec, "n1")), () -> true);
   }
 
   @AfterAll

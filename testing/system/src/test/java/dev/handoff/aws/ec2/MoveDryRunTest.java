@@ -58,7 +58,7 @@ class MoveDryRunTest {
   void aMissingPermissionIsFoundWithoutAChange(String call) {
     Addresses cloud = cloud();
     List<Address> all = world.spec.addresses().toList();
-    cloud.move(world.spec, all, Samples.node(world.spec, "n1"), () -> true);
+    cloud.move(world.spec, Samples.moves(all, Samples.node(world.spec, "n1")), () -> true);
     front.heal();
     front.always(call, AwsFaults.Fault.FORBID);
 
@@ -118,7 +118,10 @@ class MoveDryRunTest {
 
   private Moved moveRouteTo(String node) {
     return cloud()
-        .move(world.spec, List.of(world.route()), Samples.node(world.spec, node), () -> true)
+        .move(
+            world.spec,
+            Samples.moves(List.of(world.route()), Samples.node(world.spec, node)),
+            () -> true)
         .getFirst();
   }
 

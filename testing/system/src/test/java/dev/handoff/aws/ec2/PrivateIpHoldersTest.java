@@ -74,7 +74,10 @@ class PrivateIpHoldersTest {
 
   private Moved move() {
     return addresses
-        .move(world.spec, List.of(world.privateIp()), Samples.node(world.spec, "n1"), () -> true)
+        .move(
+            world.spec,
+            Samples.moves(List.of(world.privateIp()), Samples.node(world.spec, "n1")),
+            () -> true)
         .getFirst();
   }
 }

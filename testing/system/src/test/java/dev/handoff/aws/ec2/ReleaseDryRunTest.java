@@ -75,7 +75,10 @@ class ReleaseDryRunTest {
 
   private void atNode() {
     Ec2Addresses.of(new Ec2Calls(ec2, Ec2Timeouts.DEFAULT, new SystemTime()), "none")
-        .move(world.spec, List.of(world.eip()), Samples.node(world.spec, "n1"), () -> true);
+        .move(
+            world.spec,
+            Samples.moves(List.of(world.eip()), Samples.node(world.spec, "n1")),
+            () -> true);
   }
 
   private List<Decision> results() {

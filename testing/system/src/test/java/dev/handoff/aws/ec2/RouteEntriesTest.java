@@ -85,7 +85,10 @@ final class RouteEntriesTest {
 
   private Moved moveRouteTo(String node) {
     return addresses
-        .move(network.spec, List.of(route), Samples.node(network.spec, node), () -> true)
+        .move(
+            network.spec,
+            Samples.moves(List.of(route), Samples.node(network.spec, node)),
+            () -> true)
         .getFirst();
   }
 

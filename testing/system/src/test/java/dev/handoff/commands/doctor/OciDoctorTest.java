@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.handoff.commands.doctor.Check.Outcome;
+import dev.handoff.commands.installation.Deployment;
 import dev.handoff.commands.installation.OciDeployment;
 import dev.handoff.commands.installation.OciInstallation;
 import dev.handoff.config.SpecReader;
@@ -278,7 +279,7 @@ final class OciDoctorTest {
                 oci.endpoint(),
                 topic.isEmpty() ? "" : ", \"topic\": \"" + topic + "\"");
     return new OciInstallation(
-        OciDeployment.parse(deployment),
+        (OciDeployment) Deployment.parse(deployment),
         caller.credentials(),
         Map.of("HANDOFF_OCI_ENDPOINT", oci.endpoint().toString()),
         new SystemTime());

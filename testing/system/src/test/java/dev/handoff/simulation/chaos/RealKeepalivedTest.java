@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.handoff.controller.TestRecords;
 import dev.handoff.controller.port.Addresses.Place;
 import dev.handoff.events.Hold;
 import dev.handoff.events.OperatorCommand;
@@ -282,7 +283,7 @@ final class RealKeepalivedTest extends ScriptedCluster {
 
   /** Moves the group, so that the next failure meets both clusters with the same owner. */
   private Owners moveToOwnerOfKeepalived(Owners owners) {
-    operate(OperatorCommand.Move.ordinary("web", owners.keepalived(), null));
+    operate(TestRecords.move("web", owners.keepalived(), null));
     pass(STEP);
     operate(new OperatorCommand.Clear("web", null));
     pass(STEP);

@@ -3,6 +3,7 @@ package dev.handoff.tools.acceptance;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import dev.handoff.commands.installation.Deployment;
 import dev.handoff.commands.installation.InstallationClient;
 import dev.handoff.commands.installation.OciAccess;
 import dev.handoff.commands.installation.OciDeployment;
@@ -62,7 +63,7 @@ final class FailoverOnOracleIT {
             "HANDOFF_OCI_ENDPOINT", site.oci.endpoint().toString());
     installation =
         new OciInstallation(
-            OciDeployment.parse(site.deployment()),
+            (OciDeployment) Deployment.parse(site.deployment()),
             OciAccess.loadCredentials(environment),
             environment,
             new SystemTime());

@@ -2,11 +2,14 @@ package dev.handoff.tools.simulate;
 
 import static dev.handoff.tools.simulate.CibVariant.plain;
 
+import dev.handoff.controller.liveness.ClusterLiveness;
 import dev.handoff.controller.liveness.Evidence;
+import dev.handoff.controller.liveness.Liveness;
+import dev.handoff.controller.liveness.NodeStatusUpdate;
 import dev.handoff.controller.operation.Operations;
 import dev.handoff.controller.port.NodeChannel.NodeReading;
 import dev.handoff.controller.record.ClusterRecord;
-import dev.handoff.controller.selection.PlacementPreview;
+import dev.handoff.controller.selection.PlacementInput;
 import dev.handoff.events.Beat;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.Probe;
@@ -32,10 +35,11 @@ final class SpecPlacement {
   /** Returns the controller's problem for the spec. */
   static PlacementProblem of(ClusterSpec spec, PlacementProblem cib) {
     ClusterRecord record = Operations.create(spec, 1, cib.now(), null);
+    ClusterLiveness liveness =
+        Liveness.judge(
+            new Evidence(record, readings(spec, cib), Map.of(), Duration.ZERO, cib.now()));
     PlacementProblem configured =
-        PlacementPreview.of(
-                new Evidence(record, readings(spec, cib), Map.of(), Duration.ZERO, cib.now()))
-            .problem();
+        PlacementInput.of(NodeStatusUpdate.apply(record, liveness, cib.now()), liveness, cib.now());
     Map<String, Member.Observed> seen = new HashMap<>();
     cib.units()
         .forEach(unit -> unit.members().forEach(m -> seen.put(plain(m.name()), m.observed())));

@@ -115,7 +115,8 @@ final class FailoverPlayer {
       return testbed.cause(check, owner);
     }
     Instant now = time.now();
-    testbed.operate(OperatorCommand.Move.ordinary(group.name(), group.backups().getFirst(), MOVE));
+    testbed.operate(
+        new OperatorCommand.Move(group.name(), group.backups().getFirst(), MOVE, null, false));
     return now;
   }
 

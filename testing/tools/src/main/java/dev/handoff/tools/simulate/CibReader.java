@@ -37,7 +37,7 @@ public final class CibReader {
    */
   public static Reading read(Path file, Instant now) {
     try {
-      return read(XmlTree.read(file), now);
+      return read(XmlTree.read(TextFiles.read(file)), now);
     } catch (MalformedConfigurationException e) {
       return new Reading.Invalid(e.describe());
     } catch (IOException e) {
@@ -73,7 +73,7 @@ public final class CibReader {
           "the root element is <%s>, not <cib>".formatted(root.name()));
     }
     Configuration configuration = ConfigurationReader.read(root, ZoneId.systemDefault());
-    Instant date = root.parseEpochSeconds("execution-date");
+    Instant date = Numbers.readTime(root, "execution-date");
     Cib cib = new Cib(root, configuration, date == null ? now : date, refusals);
     cib.refuseIgnored(Effect.PLACEMENT);
     CibNodes nodes = new CibNodes(cib);

@@ -36,6 +36,10 @@ record CibResource(
 
   /** Returns the operation key of a history entry. */
   String key(Element entry) throws MalformedConfigurationException {
-    return id + "_" + entry.get("operation", "") + "_" + entry.settings().longValue("interval", 0);
+    return id
+        + "_"
+        + entry.get("operation", "")
+        + "_"
+        + Numbers.read(entry.settings(), "interval", 0);
   }
 }

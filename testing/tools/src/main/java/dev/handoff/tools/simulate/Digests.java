@@ -49,7 +49,7 @@ final class Digests {
     Settings extra = op == null ? Settings.NONE : op.parameters();
     Map<String, String> parameters = resource.primitive().parameters().withDefaults(extra).values();
     parameters.keySet().removeIf(n -> LEFT_OUT.contains(n) || n.startsWith("CRM_meta_"));
-    boolean recurring = entry.settings().longValue("interval", 0) > 0;
+    boolean recurring = Numbers.read(entry.settings(), "interval", 0) > 0;
     if (recurring) {
       // The digest of a recurring operation covers its timeout.
       Setting timeout = cib.settings(op).get("timeout");

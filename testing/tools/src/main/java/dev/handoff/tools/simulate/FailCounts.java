@@ -56,7 +56,7 @@ final class FailCounts {
         if (count.matcher(name).matches()) {
           sum = sum.plus(Values.parseScore(name, attributes.get(name)));
         } else if (lastFailure.matcher(name).matches()) {
-          last = Math.max(last, attributes.longValue(name, 0));
+          last = Math.max(last, Numbers.read(attributes, name, 0));
         }
       }
       if (sum.value() > 0) {

@@ -44,16 +44,16 @@ record Operation(
         element.requireAttribute("operation"),
         element.get("operation_key", id),
         id.endsWith("_last_failure_0"),
-        element.settings().longValue("interval", 0),
+        Numbers.read(element.settings(), "interval", 0),
         rc(element),
         targetRc(element),
         status(element),
-        element.settings().longValue("call-id", -1),
-        element.parseEpochSeconds("last-rc-change"));
+        Numbers.read(element.settings(), "call-id", -1),
+        Numbers.readTime(element, "last-rc-change"));
   }
 
   static int rc(Element element) throws MalformedConfigurationException {
-    return (int) element.settings().longValue("rc-code", 0);
+    return (int) Numbers.read(element.settings(), "rc-code", 0);
   }
 
   /** Returns the expected return code, or -1 if unknown. */
@@ -68,7 +68,7 @@ record Operation(
 
   private static Status status(Element element)
       throws MalformedConfigurationException, UnsupportedFeatureException {
-    long status = element.settings().longValue("op-status", -2);
+    long status = Numbers.read(element.settings(), "op-status", -2);
     return switch ((int) status) {
       case -1 -> Status.PENDING;
       case 0 -> Status.DONE;

@@ -136,7 +136,7 @@ final class AwsChecks {
     String group = testbed.controller().status().groups().getFirst().name();
     long last = testbed.controller().history(1).getLast().number();
     try (OpenConnection connection = new OpenConnection(new InetSocketAddress(publicIp, 80))) {
-      testbed.operate(OperatorCommand.Move.ordinary(group, backup(), MOVE));
+      testbed.operate(new OperatorCommand.Move(group, backup(), MOVE, null, false));
       poller.until("the group has moved", MOVE_TIMEOUT, () -> moved(last));
       testbed.operate(new OperatorCommand.Clear(group, null));
       installation.time().pause(PROPAGATION);
@@ -175,7 +175,7 @@ final class AwsChecks {
     String target = backup();
     AwsApi.call(
         "DeleteTags", () -> api.ec2().deleteTags(r -> r.resources(address.allocation()).tags(tag)));
-    OperatorCommand move = OperatorCommand.Move.ordinary(group.name(), target, MOVE);
+    OperatorCommand move = new OperatorCommand.Move(group.name(), target, MOVE, null, false);
     try {
       requireRefusal(move);
     } finally {

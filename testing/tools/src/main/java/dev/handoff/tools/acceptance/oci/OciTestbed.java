@@ -5,6 +5,7 @@ import com.oracle.bmc.core.requests.GetInstanceRequest;
 import com.oracle.bmc.core.requests.InstanceActionRequest;
 import com.oracle.bmc.model.BmcException;
 import dev.handoff.commands.doctor.OciDoctor;
+import dev.handoff.commands.installation.Deployment;
 import dev.handoff.commands.installation.InstallationClient;
 import dev.handoff.commands.installation.NoCredentialsException;
 import dev.handoff.commands.installation.OciAccess;
@@ -64,7 +65,7 @@ public final class OciTestbed implements Testbed {
    */
   public static Testbed open(Outputs outputs, Map<String, String> environment)
       throws InvalidInputException, ClusterClientException {
-    OciDeployment deployment = outputs.deployment(OciDeployment::parse);
+    OciDeployment deployment = (OciDeployment) outputs.deployment(Deployment::parse);
     outputs.requireDisposable(deployment.name());
     ClusterSpec spec = outputs.spec();
     String publicIp = outputs.publicIp();

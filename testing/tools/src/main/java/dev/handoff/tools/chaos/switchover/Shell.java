@@ -30,7 +30,7 @@ record Shell(StoryCluster cluster) implements Time {
       return Optional.of(replies.getFirst().toString());
     }
     try {
-      MoveOutcome.await(cluster::record, command, this);
+      MoveOutcome.await(cluster::record, command, null, this, MoveOutcome.NO_LIMIT);
       return Optional.empty();
     } catch (ClusterClientException e) {
       return Optional.of(String.valueOf(e.getMessage()));

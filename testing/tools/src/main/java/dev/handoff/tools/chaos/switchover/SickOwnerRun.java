@@ -79,7 +79,8 @@ final class SickOwnerRun {
 
   private void moveAway() {
     String target = row.trigger() == Trigger.MOVE ? TARGET : null;
-    Optional<String> error = shell.run(OperatorCommand.Move.ordinary(GROUP, target, MOVE_LIFETIME));
+    Optional<String> error =
+        shell.run(new OperatorCommand.Move(GROUP, target, MOVE_LIFETIME, null, false));
     String exit = error.orElse("the command exits with 0");
     cluster.cloud().history().emit(new Fact.CommandAnswered(StoryCluster.NAME, 0, exit));
     boolean hasLeft = cluster.holder().filter(FORMER::equals).isEmpty();

@@ -111,8 +111,8 @@ final class SwitchoverRun {
 
   private void trigger() {
     switch (row.trigger()) {
-      case MOVE -> type(OperatorCommand.Move.ordinary(GROUP, TARGET, null));
-      case MOVE_AWAY -> type(OperatorCommand.Move.ordinary(GROUP, null, null));
+      case MOVE -> type(new OperatorCommand.Move(GROUP, TARGET, null, null, false));
+      case MOVE_AWAY -> type(new OperatorCommand.Move(GROUP, null, null, null, false));
       case DRILL ->
           type(
               new OperatorCommand.Move(
@@ -121,7 +121,8 @@ final class SwitchoverRun {
       case BAN -> type(new OperatorCommand.Ban(GROUP, FORMER, null, false));
       case FAILBACK -> {} // The target is booting.
       case EXPIRED_MOVE ->
-          cluster.operate(OperatorCommand.Move.ordinary(GROUP, FORMER, Lifetime.of(SETTLING)));
+          cluster.operate(
+              new OperatorCommand.Move(GROUP, FORMER, Lifetime.of(SETTLING), null, false));
       case SCORE -> cluster.apply(row.spec().read(provider, Preference.PREFERS_TARGET));
       case FORBIDDEN -> cluster.apply(row.spec().read(provider, Preference.FORBIDS_FORMER));
       case REBALANCE -> notice(Notice.REBALANCE);
