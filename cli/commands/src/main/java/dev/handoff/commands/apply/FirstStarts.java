@@ -2,18 +2,18 @@ package dev.handoff.commands.apply;
 
 import dev.handoff.commands.change.Confirmation;
 import dev.handoff.controller.port.Time;
-import dev.handoff.controller.record.Assignment;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.controller.record.Copies;
 import dev.handoff.controller.record.Digest;
+import dev.handoff.controller.record.NodeRecord.Presence;
 import dev.handoff.events.OperatorCommand;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.ui.client.ClusterClient;
 import dev.handoff.ui.client.ClusterClientException;
 import dev.handoff.ui.client.ClusterClientException.Kind;
+import dev.handoff.ui.client.Polling;
 import java.io.PrintWriter;
 import java.time.Duration;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -42,6 +42,8 @@ record FirstStarts(
    * reports appear only in {@code handoff status} and in alerts.
    */
   private static final Duration REPORT_TIMEOUT = Duration.ofSeconds(20);
+
+  private static final Duration POLL_INTERVAL = Duration.ofMillis(500);
 
   private static final String NEXT_STEPS =
       """
@@ -96,28 +98,18 @@ record FirstStarts(
    * Returns the running copies of services for each group that needs the operator's consent.
    */
   private Map<String, Copies> awaitRunningCopies() {
-    long startNanos = time.nanos();
-    Map<String, Copies> waiting = new TreeMap<>();
     try {
-      while (true) {
-        ClusterRecord record = cluster.record();
-        waiting.clear();
-        boolean undecided = false;
-        for (String group : record.newGroupsWithPrograms()) {
-          Assignment assignment = record.group(group);
-          if (assignment.copies() != null) {
-            waiting.put(group, assignment.copies());
-          } else {
-            undecided = true;
-          }
+      ClusterRecord record =
+          new Polling(time, POLL_INTERVAL, REPORT_TIMEOUT)
+              .until(cluster::record, each -> !isDecisionDue(each));
+      Map<String, Copies> waiting = new TreeMap<>();
+      for (String group : record.newGroupsWithPrograms()) {
+        Copies copies = record.group(group).copies();
+        if (copies != null) {
+          waiting.put(group, copies);
         }
-        if (!undecided
-            || !shouldAwaitNodeReports(record)
-            || time.nanos() - startNanos >= REPORT_TIMEOUT.toNanos()) {
-          return Collections.unmodifiableMap(waiting);
-        }
-        time.pause(Duration.ofMillis(500));
       }
+      return waiting;
     } catch (ClusterClientException e) {
       // Print the read error instead of throwing it. The spec is already applied, so a failed read
       // must not look like a failed apply.
@@ -128,11 +120,17 @@ record FirstStarts(
   }
 
   /**
-   * Returns whether it is worth waiting for the nodes' reports: maintenance is off, and at least
-   * two nodes have sent a heartbeat. A spec may be applied before any beacon is installed.
+   * Returns whether a new group is undecided, and it is worth waiting for the nodes' reports:
+   * maintenance is off, and at least two nodes have sent a heartbeat. A spec may be applied before
+   * any beacon is installed.
    */
-  private boolean shouldAwaitNodeReports(ClusterRecord record) throws ClusterClientException {
-    return !record.maintenance()
-        && cluster.newestBeats().nodes().stream().filter(node -> node.boot() != null).count() > 1;
+  private static boolean isDecisionDue(ClusterRecord record) {
+    return record.newGroupsWithPrograms().stream()
+            .anyMatch(group -> record.group(group).copies() == null)
+        && !record.maintenance()
+        && record.nodes().values().stream()
+                .filter(node -> node.presence() != Presence.NEVER_SEEN)
+                .count()
+            > 1;
   }
 }

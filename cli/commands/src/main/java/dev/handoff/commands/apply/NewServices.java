@@ -7,10 +7,11 @@ import dev.handoff.events.spec.Probe;
 import dev.handoff.events.spec.Service;
 import dev.handoff.ui.client.ClusterClient;
 import dev.handoff.ui.client.ClusterClientException;
-import dev.handoff.ui.status.BeatSnapshot;
+import dev.handoff.ui.client.Polling;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 
@@ -117,33 +118,19 @@ record NewServices(ClusterClient cluster, Set<String> names, List<Probe> probes)
   }
 
   private ServiceFindings awaitReports(Time time) throws ClusterClientException {
-    long startNanos = time.nanos();
-    int pollsWithProblem = 0;
-    while (true) {
-      ServiceFindings findings =
-          new ServiceFindings(cluster.record(), cluster.status(), nodesWithBeacon(), names, probes);
-      boolean hasProblem = !findings.errors().isEmpty() || !findings.warnings().isEmpty();
-      // After an error, stop waiting for the remaining reports, because the other services may not
-      // start until the error is fixed.
-      boolean isComplete = findings.pendingReports().isEmpty() || !findings.errors().isEmpty();
-      pollsWithProblem = hasProblem && isComplete ? pollsWithProblem + 1 : 0;
-      if ((isComplete && !hasProblem)
-          || pollsWithProblem >= CONFIRMING_POLLS
-          || time.nanos() - startNanos >= REPORT_TIMEOUT.toNanos()) {
-        return findings;
-      }
-      time.pause(POLL_INTERVAL);
-    }
-  }
-
-  /**
-   * Returns the nodes that have sent a heartbeat. The list can be empty, because a spec may be
-   * applied before any beacon is installed.
-   */
-  private List<String> nodesWithBeacon() throws ClusterClientException {
-    return cluster.newestBeats().nodes().stream()
-        .filter(node -> node.boot() != null)
-        .map(BeatSnapshot.NodeBeat::node)
-        .toList();
+    AtomicInteger pollsWithProblem = new AtomicInteger();
+    return new Polling(time, POLL_INTERVAL, REPORT_TIMEOUT)
+        .until(
+            () -> new ServiceFindings(cluster.record(), cluster.status(), names, probes),
+            findings -> {
+              // After an error, stop waiting for the remaining reports, because the other services
+              // may not start until the error is fixed.
+              if (findings.errors().isEmpty() && !findings.pendingReports().isEmpty()) {
+                pollsWithProblem.set(0);
+                return false;
+              }
+              return (findings.errors().isEmpty() && findings.warnings().isEmpty())
+                  || pollsWithProblem.incrementAndGet() >= CONFIRMING_POLLS;
+            });
   }
 }

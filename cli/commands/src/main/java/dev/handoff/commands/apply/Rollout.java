@@ -12,6 +12,7 @@ import dev.handoff.events.text.Kebab;
 import dev.handoff.ui.ProgressReporter;
 import dev.handoff.ui.client.ClusterClient;
 import dev.handoff.ui.client.ClusterClientException;
+import dev.handoff.ui.client.Polling;
 import dev.handoff.ui.status.ClusterView;
 import dev.handoff.ui.status.ClusterView.GroupView;
 import dev.handoff.ui.status.ClusterView.ServiceView;
@@ -22,6 +23,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Waits until a spec that the controller has stored is in effect.
@@ -33,6 +35,10 @@ import java.util.Optional;
 final class Rollout {
 
   private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
+
+  /** The unmet conditions at one poll, and whether further waiting is pointless. */
+  private record State(
+      List<String> pending, boolean isFinal, @Nullable ClusterClientException readFailure) {}
 
   private final ClusterClient cluster;
   private final Time time;
@@ -58,33 +64,35 @@ final class Rollout {
    *     timeout expires
    */
   List<String> await(ClusterSpec applied, Duration timeout) throws ClusterClientException {
-    long startNanos = time.nanos();
     ProgressReporter reporter = new ProgressReporter(progress, time::nanos);
-    while (true) {
-      boolean timedOut = time.nanos() - startNanos >= timeout.toNanos();
-      try {
-        ClusterRecord record = cluster.record();
-        Optional<String> blockingReason = findBlockingReason(record, applied);
-        if (blockingReason.isPresent()) {
-          return List.of(blockingReason.get());
-        }
-        ClusterView view = cluster.status();
-        List<String> pending = describePendingConfirmations(record);
-        pending.addAll(describePendingGroups(record, view));
-        pending.addAll(describeUnprovenServices(record, view));
-        if (pending.isEmpty() || timedOut) {
-          return pending;
-        }
-        reporter.report(() -> String.join("; ", pending));
-      } catch (ClusterClientException e) {
-        // Retry a failed read until the timeout, unless the read was refused. Otherwise one
-        // throttled read would fail a deployment pipeline whose change is going well.
-        if (e.isRefused() || timedOut) {
-          throw e;
-        }
-        reporter.report(() -> String.valueOf(e.getMessage()));
+    State last =
+        new Polling(time, POLL_INTERVAL, timeout)
+            .until(
+                () -> readState(applied),
+                State::isFinal,
+                state -> reporter.report(() -> String.join("; ", state.pending())));
+    if (last.readFailure() != null) {
+      throw last.readFailure();
+    }
+    return last.pending();
+  }
+
+  private State readState(ClusterSpec applied) {
+    try {
+      ClusterRecord record = cluster.record();
+      Optional<String> blockingReason = findBlockingReason(record, applied);
+      if (blockingReason.isPresent()) {
+        return new State(List.of(blockingReason.get()), true, null);
       }
-      time.pause(POLL_INTERVAL);
+      ClusterView view = cluster.status();
+      List<String> pending = describePendingConfirmations(record);
+      pending.addAll(describePendingGroups(record, view));
+      pending.addAll(describeUnprovenServices(record, view));
+      return new State(pending, pending.isEmpty(), null);
+    } catch (ClusterClientException e) {
+      // Retry a failed read until the timeout, unless the read was refused. Otherwise one
+      // throttled read would fail a deployment pipeline whose change is going well.
+      return new State(List.of(String.valueOf(e.getMessage())), e.isRefused(), e);
     }
   }
 

@@ -37,18 +37,14 @@ final class ServiceFindings {
    * Classifies the nodes' reports on the new services and on the probes as errors, warnings or
    * still pending.
    *
-   * @param nodes the nodes that have ever sent a heartbeat
    * @param services the names of the new services
    * @param probes the probes that are new or changed
    */
   ServiceFindings(
-      ClusterRecord record,
-      ClusterView view,
-      List<String> nodes,
-      Set<String> services,
-      List<Probe> probes) {
+      ClusterRecord record, ClusterView view, Set<String> services, List<Probe> probes) {
     this.record = record;
     this.view = view;
+    List<String> nodes = record.reachableNodes();
     for (GroupView groupView : view.groups()) {
       record
           .spec()
@@ -58,7 +54,6 @@ final class ServiceFindings {
                 groupView.services().stream()
                     .filter(
                         report -> services.contains(report.name()) && nodes.contains(report.node()))
-                    .filter(report -> !record.node(report.node()).isKnownToBeGone())
                     .toList();
             for (Service service : group.services()) {
               classifyServiceReports(
@@ -69,7 +64,7 @@ final class ServiceFindings {
           });
     }
     for (NodeView node : view.nodes()) {
-      if (nodes.contains(node.name()) && !record.node(node.name()).isKnownToBeGone()) {
+      if (nodes.contains(node.name())) {
         probes.forEach(probe -> classifyProbe(probe, node));
       }
     }

@@ -5,7 +5,6 @@ import dev.handoff.controller.port.Time;
 import dev.handoff.controller.record.ActiveWarning;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.controller.record.Digest;
-import dev.handoff.controller.record.NodeRecord;
 import dev.handoff.events.OperatorCommand;
 import dev.handoff.events.ResourceReport;
 import dev.handoff.events.Warning;
@@ -14,7 +13,6 @@ import dev.handoff.events.spec.BeatSpec;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.FirstStep;
 import dev.handoff.events.spec.GroupSpec;
-import dev.handoff.events.spec.NodeSpec;
 import dev.handoff.ui.client.ClusterClientException.Kind;
 import java.time.Duration;
 import java.util.List;
@@ -82,7 +80,7 @@ public record CheckedApply(
     // node has checked whether it runs there. The owner is not even asked until the backups have
     // accepted.
     if (!refusals.isEmpty()
-        && (refusals.size() == reachableNodes(record).size() || !renamedServices.isEmpty())) {
+        && (refusals.size() == record.reachableNodes().size() || !renamedServices.isEmpty())) {
       String reasons = refusals.stream().map(Warning::describe).collect(Collectors.joining("\n"));
       throw new ClusterClientException(
           reasons + "\n" + restorePreviousSpec(previous.get(), record, text), Kind.REFUSED);
@@ -160,10 +158,8 @@ public record CheckedApply(
 
   private ClusterRecord awaitNodeResponses(ClusterRecord previous, List<String> renamedServices)
       throws ClusterClientException {
-    long startNanos = time.nanos();
     BeatSpec beat = previous.spec().beat();
     Duration limit = beat.timeout().plus(beat.quietDelay());
-    ClusterRecord record = cluster.record();
     if (!renamedServices.isEmpty()) {
       // Extend the wait, including the groups' stop times, because the nodes receive a renamed
       // service only after they have stopped it under its old name.
@@ -172,14 +168,13 @@ public record CheckedApply(
               .map(GroupSpec::stopTime)
               .reduce(limit.multipliedBy(2), Duration::plus);
     }
-    while (record.specNumber() != previous.specNumber()
-        && (!nodesYetToRespond(record, nodesRefusingSpec(previous)).isEmpty()
-            || isServiceReportPending(renamedServices, record))
-        && time.nanos() - startNanos < limit.toNanos()) {
-      time.pause(POLL_INTERVAL);
-      record = cluster.record();
-    }
-    return record;
+    return new Polling(time, POLL_INTERVAL, limit)
+        .until(
+            cluster::record,
+            record ->
+                record.specNumber() == previous.specNumber()
+                    || (nodesYetToRespond(record, nodesRefusingSpec(previous)).isEmpty()
+                        && !isServiceReportPending(renamedServices, record)));
   }
 
   /**
@@ -193,7 +188,7 @@ public record CheckedApply(
         && cluster.status().groups().stream()
             .flatMap(group -> group.services().stream())
             .filter(each ->
-                services.contains(each.name()) && reachableNodes(record).contains(each.node()))
+                services.contains(each.name()) && record.reachableNodes().contains(each.node()))
             .anyMatch(each -> each.state() == ResourceReport.State.UNKNOWN);
   }
 
@@ -238,13 +233,6 @@ public record CheckedApply(
     return "This spec cannot take effect, so the former spec was restored. Correct the spec, or change the nodes first with 'handoff enroll'.";
   }
 
-  private static List<String> reachableNodes(ClusterRecord record) {
-    return record.spec().nodes().stream()
-        .map(NodeSpec::name)
-        .filter(node -> record.node(node).presence() == NodeRecord.Presence.ONLINE)
-        .toList();
-  }
-
   /**
    * Returns the reachable nodes that have neither confirmed the whole spec nor refused it.
    *
@@ -253,7 +241,7 @@ public record CheckedApply(
    */
   private static List<String> nodesYetToRespond(
       ClusterRecord record, List<String> previouslyRefusingNodes) {
-    return reachableNodes(record).stream()
+    return record.reachableNodes().stream()
         .filter(node -> record.wanted() != null || record.node(node).formerPlans() != null)
         .filter(node ->
             previouslyRefusingNodes.contains(node) || !nodesRefusingSpec(record).contains(node))
@@ -271,7 +259,7 @@ public record CheckedApply(
         .map(ActiveWarning::warning)
         .filter(warning ->
             warning.kind() == WarningKind.PLAN_REFUSED
-                && reachableNodes(record).contains(warning.node()))
+                && record.reachableNodes().contains(warning.node()))
         .toList();
   }
 }

@@ -210,6 +210,14 @@ public record ClusterRecord(
     return nodes.getOrDefault(name, NodeRecord.NEVER_SEEN);
   }
 
+  /** Returns the nodes that were online at the last evaluation, in the order of the spec. */
+  public List<String> reachableNodes() {
+    return spec.nodes().stream()
+        .map(NodeSpec::name)
+        .filter(name -> node(name).presence() == NodeRecord.Presence.ONLINE)
+        .toList();
+  }
+
   public Assignment group(String name) {
     return groups.getOrDefault(name, Assignment.NONE);
   }
