@@ -17,7 +17,10 @@ import org.yaml.snakeyaml.nodes.Node;
 public final class Networks {
 
   private static final String OCTET = "(25[0-5]|2[0-4][0-9]|1[0-9][0-9]|[1-9]?[0-9])";
-  static final Pattern IPV4 = Pattern.compile(OCTET + "(\\." + OCTET + "){3}");
+
+  /** An IPv4 address in dotted decimal, without leading zeros. */
+  public static final Pattern IPV4 = Pattern.compile(OCTET + "(\\." + OCTET + "){3}");
+
   private static final Pattern IPV6 = Pattern.compile("([23][0-9a-f]|f[cd])[0-9a-f]{2}:[0-9a-f:]+");
   private static final Pattern PRIVATE_NAME =
       Pattern.compile("(?i).*\\.(internal|local|localdomain|oraclevcn\\.com)");

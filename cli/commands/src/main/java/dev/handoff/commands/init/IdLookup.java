@@ -13,12 +13,6 @@ import java.util.Set;
 /** Turns the names that the user knows into the IDs that a spec needs. */
 interface IdLookup {
 
-  /**
-   * The text that takes the place of an unknown ID in a generated spec. {@code handoff validate}
-   * and {@code handoff apply} search for this text.
-   */
-  String PLACEHOLDER = "FILL-IN";
-
   /** Returns the instances to choose from, as lines to append to a question. */
   String instanceChoices();
 

@@ -1,5 +1,6 @@
 package dev.handoff.commands.init;
 
+import dev.handoff.config.Networks;
 import dev.handoff.events.spec.Address;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.NodeSpec;
@@ -8,6 +9,7 @@ import dev.handoff.importer.draft.ImportResult;
 import dev.handoff.importer.draft.TargetCloud;
 import dev.handoff.ui.CloudName;
 import dev.handoff.ui.InvalidInputException;
+import dev.handoff.ui.operator.Placeholders;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -25,7 +27,6 @@ import org.jspecify.annotations.Nullable;
 final class ImportedSpec {
 
   private static final String FILL_IN_HINT = "fill in:";
-  private static final Pattern IPV4 = Pattern.compile("\\d+(\\.\\d+){3}");
 
   private final InitOptions options;
   private final IdLookup lookup;
@@ -125,7 +126,7 @@ final class ImportedSpec {
   private String findIpOnPlaceholderLine(String placeholder) {
     return lines.stream()
         .filter(wholeWordPattern(placeholder).asPredicate())
-        .flatMap(line -> IPV4.matcher(line).results())
+        .flatMap(line -> Networks.IPV4.matcher(line).results())
         .map(match -> match.group())
         .findFirst()
         .orElse("");
@@ -180,6 +181,6 @@ final class ImportedSpec {
   }
 
   private static boolean isPlaceholder(@Nullable String id) {
-    return id != null && id.contains(IdLookup.PLACEHOLDER);
+    return id != null && id.contains(Placeholders.FILL_IN);
   }
 }

@@ -8,6 +8,7 @@ import dev.handoff.ui.Artifacts;
 import dev.handoff.ui.CloudName;
 import dev.handoff.ui.ExitCode;
 import dev.handoff.ui.InvalidInputException;
+import dev.handoff.ui.operator.Placeholders;
 import java.io.BufferedReader;
 import java.io.Console;
 import java.io.IOException;
@@ -237,7 +238,7 @@ public final class InitCommand implements Callable<Integer> {
           new VendorFolder(home, options.output)
               .addBeaconPackages(lookup.memberArchitectures(pool)));
     }
-    if (draft.text().contains(IdLookup.PLACEHOLDER)) {
+    if (draft.text().contains(Placeholders.FILL_IN)) {
       notes.add(
           "Replace each FILL-IN in cluster.yaml. 'handoff validate cluster.yaml' lists them.");
     }

@@ -4,6 +4,7 @@ import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.NodeSpec;
 import dev.handoff.ui.CloudName;
 import dev.handoff.ui.InvalidInputException;
+import dev.handoff.ui.operator.Placeholders;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -88,7 +89,7 @@ record OfflineLookup(CloudName cloud, boolean sam) implements IdLookup {
       throws InvalidInputException {
     String prefix = cloud == CloudName.aws ? awsType + "-" : "ocid1." + ociType + ".";
     return givenId.isEmpty()
-        ? prefix + PLACEHOLDER + "-" + name
+        ? prefix + Placeholders.FILL_IN + "-" + name
         : Prompter.requireValid(
             givenId,
             givenId.startsWith(prefix) && givenId.matches("[\\w.-]+"),

@@ -7,6 +7,7 @@ import dev.handoff.events.spec.Address;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.PoolSpec;
 import dev.handoff.ui.InvalidInputException;
+import dev.handoff.ui.operator.Placeholders;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -90,7 +91,7 @@ record OtherClusters(Map<Path, ClusterSpec> specs) {
   /** Returns the first entry of both lists. Equal placeholders may stand for different IDs. */
   private static Optional<String> findShared(List<String> first, List<String> second) {
     return first.stream()
-        .filter(entry -> second.contains(entry) && !entry.contains(IdLookup.PLACEHOLDER))
+        .filter(entry -> second.contains(entry) && !entry.contains(Placeholders.FILL_IN))
         .findFirst();
   }
 

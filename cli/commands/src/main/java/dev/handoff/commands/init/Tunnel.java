@@ -1,5 +1,6 @@
 package dev.handoff.commands.init;
 
+import dev.handoff.config.Networks;
 import dev.handoff.ui.InvalidInputException;
 import java.io.IOException;
 import java.util.List;
@@ -45,9 +46,6 @@ record Tunnel(String unit, List<String> hosts, String clientIp, boolean movesRou
 
   private static final String PROBE_TOOLS_NOTE =
       "Install nft (nftables) and tc (iproute2) on all nodes. The monitor that checks forwarding needs them.";
-
-  private static final String OCTET = "(25[0-5]|2[0-4]\\d|1\\d\\d|[1-9]?\\d)";
-  private static final String IPV4 = OCTET + "(\\." + OCTET + "){3}";
 
   static boolean isVpnUnit(String unit) {
     return unit.matches(VPN_UNIT_PATTERN);
@@ -126,14 +124,18 @@ record Tunnel(String unit, List<String> hosts, String clientIp, boolean movesRou
   }
 
   private static Optional<String> findFirstIpv4Host(List<String> hosts) {
-    return hosts.stream().filter(host -> host.matches(IPV4 + ":\\d+")).findFirst();
+    return hosts.stream()
+        .filter(host -> host.matches(Networks.IPV4.pattern() + ":\\d+"))
+        .findFirst();
   }
 
   private static String parseClient(String text) throws InvalidInputException {
     return text.isEmpty() || text.equals("none")
         ? ""
         : Prompter.requireValid(
-            text, text.matches(IPV4), "an IPv4 address such as 10.0.9.10, or none");
+            text,
+            Networks.IPV4.matcher(text).matches(),
+            "an IPv4 address such as 10.0.9.10, or none");
   }
 
   private static List<String> parseHosts(String text) throws InvalidInputException {

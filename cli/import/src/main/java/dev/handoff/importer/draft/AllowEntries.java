@@ -6,6 +6,7 @@ import dev.handoff.events.spec.Monitor;
 import dev.handoff.events.spec.Probe;
 import dev.handoff.events.spec.Service;
 import dev.handoff.events.spec.ServiceType;
+import dev.handoff.ui.operator.Placeholders;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -14,7 +15,6 @@ import java.util.stream.Stream;
 
 /** Finds the entries that a generated spec needs under {@code allow} in beacon.yaml. */
 public final class AllowEntries {
-  private static final String PLACEHOLDER = "FILL-IN";
 
   private AllowEntries() {}
 
@@ -76,7 +76,7 @@ public final class AllowEntries {
     }
     String yaml = "allow: {" + String.join(", ", keys) + "}";
     String hint =
-        yaml.contains("/" + PLACEHOLDER + "/")
+        yaml.contains("/" + Placeholders.FILL_IN + "/")
             ? " (replace /FILL-IN with the program's directory)"
             : "";
     return Optional.of(
@@ -98,7 +98,7 @@ public final class AllowEntries {
    */
   private static String formatCommand(List<String> commandLine) {
     String program = commandLine.getFirst();
-    String path = program.startsWith("/") ? program : "/" + PLACEHOLDER + "/" + program;
+    String path = program.startsWith("/") ? program : "/" + Placeholders.FILL_IN + "/" + program;
     return Stream.concat(Stream.of(path), commandLine.stream().skip(1))
         .map(Json::write)
         .toList()

@@ -1,5 +1,7 @@
 package dev.handoff.importer.draft;
 
+import static dev.handoff.config.Networks.IPV4;
+
 import inet.ipaddr.IPAddress;
 import inet.ipaddr.IPAddressString;
 import java.util.HashMap;
@@ -15,11 +17,6 @@ import java.util.regex.Pattern;
  * assign them to a node.
  */
 public final class ImportedPrivateIps {
-  private static final String OCTET = "(25[0-5]|2[0-4][0-9]|1[0-9][0-9]|[1-9]?[0-9])";
-
-  /** An IPv4 address in dotted decimal. */
-  public static final Pattern IPV4 = Pattern.compile(OCTET + "(\\." + OCTET + "){3}");
-
   /**
    * The explanation shown to the operator for an address on a device that is not a network card,
    * such as a tunnel.

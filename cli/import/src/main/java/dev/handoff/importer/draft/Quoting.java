@@ -1,6 +1,7 @@
 package dev.handoff.importer.draft;
 
 import dev.handoff.events.text.Secrets;
+import dev.handoff.ui.operator.Placeholders;
 import org.yaml.snakeyaml.DumperOptions;
 import org.yaml.snakeyaml.DumperOptions.ScalarStyle;
 import org.yaml.snakeyaml.Yaml;
@@ -25,7 +26,7 @@ public final class Quoting {
 
   /** Returns a text for the spec, with a placeholder in the place of each secret. */
   public static String withoutSecrets(String text) {
-    return Secrets.replace(text, "FILL-IN");
+    return Secrets.replace(text, Placeholders.FILL_IN);
   }
 
   /** Returns the first 80 characters of a value, on one line and with its secrets masked. */

@@ -1,5 +1,6 @@
 package dev.handoff.importer.keepalived;
 
+import dev.handoff.ui.operator.Placeholders;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -37,7 +38,7 @@ final class Parameters {
 
   Parameters() {
     for (String name : List.of("_PWD", "_INSTANCE", "_RANDOM", "_HASH", "_BANG")) {
-      defineUnexpanded(name, "FILL-IN", "a predefined parameter");
+      defineUnexpanded(name, Placeholders.FILL_IN, "a predefined parameter");
     }
   }
 
@@ -73,7 +74,7 @@ final class Parameters {
       defineUnexpanded(name, "", "a value of several lines");
     } else if (value.contains("\\#") || value.contains("\\!")) {
       // keepalived removes comments several times, so the backslash does not always protect these.
-      defineUnexpanded(name, "FILL-IN", "a value with an escaped '#' or '!'");
+      defineUnexpanded(name, Placeholders.FILL_IN, "a value with an escaped '#' or '!'");
     } else {
       values.put(name, value);
       obstacles.remove(name);

@@ -2,6 +2,7 @@ package dev.handoff.importer.keepalived;
 
 import static dev.handoff.importer.keepalived.VrrpMoves.targetIdOf;
 
+import dev.handoff.config.Networks;
 import dev.handoff.importer.draft.Field;
 import dev.handoff.importer.draft.ImportedPrivateIps;
 import dev.handoff.importer.draft.NodeInterface;
@@ -27,7 +28,7 @@ import java.util.stream.Stream;
  * notify scripts move with a cloud CLI.
  */
 final class VrrpAddresses {
-  private static final String IP = ImportedPrivateIps.IPV4.pattern();
+  private static final String IP = Networks.IPV4.pattern();
   private static final String PRIVATE_IP_OPTION = "--private-ip-address";
   private static final String ASSIGN_SUBCOMMAND = "assign-(private-ip|ipv6)(-addresses)?";
   private static final String ID = "[A-Za-z0-9.-]+";

@@ -1,6 +1,6 @@
 package dev.handoff.importer.pacemaker;
 
-import static dev.handoff.importer.draft.ImportedPrivateIps.IPV4;
+import static dev.handoff.config.Networks.IPV4;
 
 import dev.handoff.importer.draft.Field;
 import dev.handoff.importer.draft.ImportedPrivateIps;

@@ -11,7 +11,9 @@ import java.util.regex.Pattern;
 
 /** Finds the values that {@code handoff import} leaves for a person to fill in. */
 public final class Placeholders {
-  private static final String PLACEHOLDER_TEXT = "FILL-IN";
+  /** The text that stands for an unknown value in a generated spec. */
+  public static final String FILL_IN = "FILL-IN";
+
   private static final Pattern WORD = Pattern.compile("[\\w.-]+");
 
   private Placeholders() {}
@@ -26,7 +28,7 @@ public final class Placeholders {
         WORD.matcher(Json.write(valid.spec()))
             .results()
             .map(word -> word.group())
-            .filter(word -> word.contains(PLACEHOLDER_TEXT))
+            .filter(word -> word.contains(FILL_IN))
             .distinct()
             .toList();
     List<String> lines = Objects.requireNonNullElse(valid.text(), "").lines().toList();
@@ -37,7 +39,7 @@ public final class Placeholders {
                 lines,
                 word,
                 word + " is a placeholder",
-                word.contains(PLACEHOLDER_TEXT + "-")
+                word.contains(FILL_IN + "-")
                     ? "replace it with the real id (only the lab accepts it)"
                     : "do what the comment 'fill in' says, and keep a password in a file on the nodes"))
         .sorted()
