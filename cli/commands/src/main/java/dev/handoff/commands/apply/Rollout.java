@@ -69,8 +69,12 @@ final class Rollout {
         new Polling(time, POLL_INTERVAL, timeout)
             .until(
                 () -> readState(applied),
-                State::isFinal,
-                state -> reporter.report(() -> String.join("; ", state.pending())));
+                state -> {
+                  if (!state.isFinal()) {
+                    reporter.report(() -> String.join("; ", state.pending()));
+                  }
+                  return state.isFinal();
+                });
     if (last.readFailure() != null) {
       throw last.readFailure();
     }

@@ -2,7 +2,6 @@ package dev.handoff.ui.client;
 
 import dev.handoff.controller.port.Time;
 import java.time.Duration;
-import java.util.function.Consumer;
 
 /**
  * Reads a cluster repeatedly while {@code apply} waits for its nodes.
@@ -35,22 +34,12 @@ public record Polling(Time time, Duration interval, Duration limit) {
   }
 
   /**
-   * Returns the first state that meets the goal, or the last state if none does within the limit.
+   * Returns the first state that meets the goal. After the limit, returns the last state without
+   * asking the goal.
    *
    * @throws ClusterClientException if the reader or the goal throws it
    */
   public <T> T until(Reader<T> reader, Goal<T> goal) throws ClusterClientException {
-    return until(reader, goal, _ -> {});
-  }
-
-  /**
-   * Like {@link #until(Reader, Goal)}, but passes each state after which the wait goes on to {@code
-   * progress}.
-   *
-   * @throws ClusterClientException if the reader or the goal throws it
-   */
-  public <T> T until(Reader<T> reader, Goal<T> goal, Consumer<T> progress)
-      throws ClusterClientException {
     long startNanos = time.nanos();
     while (true) {
       boolean isLastRead = time.nanos() - startNanos >= limit.toNanos();
@@ -58,7 +47,6 @@ public record Polling(Time time, Duration interval, Duration limit) {
       if (isLastRead || goal.isMetBy(state)) {
         return state;
       }
-      progress.accept(state);
       time.pause(interval);
     }
   }
