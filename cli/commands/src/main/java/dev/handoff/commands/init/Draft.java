@@ -64,15 +64,4 @@ record Draft(
         .filter(line -> line.getFirst().startsWith("/"))
         .toList();
   }
-
-  /**
-   * Returns the value as a YAML scalar. The value is quoted unless both Handoff and Terraform would
-   * read the unquoted form as the same string.
-   */
-  static String toYamlScalar(String value) {
-    boolean plain =
-        value.matches("[A-Za-z][\\w.@-]*|\\d+(\\.\\d+){3}(/\\d+)?")
-            && !value.matches("(?i)y|n|yes|no|on|off|true|false|null");
-    return plain ? value : "'" + value.replace("'", "''") + "'";
-  }
 }

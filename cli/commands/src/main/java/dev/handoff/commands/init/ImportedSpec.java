@@ -6,6 +6,7 @@ import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.NodeSpec;
 import dev.handoff.importer.Importer;
 import dev.handoff.importer.draft.ImportResult;
+import dev.handoff.importer.draft.Quoting;
 import dev.handoff.importer.draft.TargetCloud;
 import dev.handoff.ui.CloudName;
 import dev.handoff.ui.InvalidInputException;
@@ -164,7 +165,7 @@ final class ImportedSpec {
   private void replaceClusterName(String name) {
     for (int i = 0; i < lines.size(); i++) {
       if (lines.get(i).startsWith("cluster:")) {
-        fillInLine(i, "cluster: " + Draft.toYamlScalar(name));
+        fillInLine(i, "cluster: " + Quoting.toYamlScalar(name));
       }
     }
   }

@@ -7,6 +7,7 @@ import dev.handoff.events.text.PlainText;
 import dev.handoff.importer.draft.ImportedProtection;
 import dev.handoff.importer.draft.KnownServer;
 import dev.handoff.importer.draft.LinkDraft;
+import dev.handoff.importer.draft.Quoting;
 import dev.handoff.ui.CloudName;
 import dev.handoff.ui.InvalidInputException;
 import java.io.IOException;
@@ -102,7 +103,7 @@ outside-check: {tcp: PORT}
         %3$s%4$s\
         """
             .formatted(
-                Draft.toYamlScalar(cluster),
+                Quoting.toYamlScalar(cluster),
                 nodes,
                 (address.yaml() + (hasTunnel && address.hasPrivateIp() ? SOURCE_YAML : ""))
                     .indent(8),
@@ -188,7 +189,7 @@ outside-check: {tcp: PORT}
     if (instancesByNode.size() == 1) {
       String group = instancesByNode.keySet().iterator().next();
       lookup.selectPool(group);
-      return "pools:\n  main:\n    auto-scaling-group: " + Draft.toYamlScalar(group) + "\n";
+      return "pools:\n  main:\n    auto-scaling-group: " + Quoting.toYamlScalar(group) + "\n";
     }
     StringBuilder yaml = new StringBuilder();
     for (var entry : instancesByNode.entrySet()) {
@@ -196,7 +197,7 @@ outside-check: {tcp: PORT}
       yaml.append(
           "%s:\n  instance: %s\n  interface: %s\n"
               .formatted(
-                  Draft.toYamlScalar(node.name()), node.instance(), node.networkInterface()));
+                  Quoting.toYamlScalar(node.name()), node.instance(), node.networkInterface()));
     }
     return "nodes:\n" + yaml.toString().indent(2);
   }
@@ -303,7 +304,7 @@ outside-check: {tcp: PORT}
             NewSpec::parseRouteDestination);
     return "destination: %s\ntables: [%s]\n%s"
         .formatted(
-            Draft.toYamlScalar(destination),
+            Quoting.toYamlScalar(destination),
             String.join(
                 ", ", lookup.resolveRouteTableIds(ADDRESS_RESOURCE_NAME, options.routeTables)),
             destination.endsWith(singleHostCidrSuffix(destination))
@@ -336,7 +337,7 @@ outside-check: {tcp: PORT}
       yaml.append(
           "route%s:\n  type: route\n  destination: %s\n  tables: [%s]\n"
               .formatted(
-                  i == 0 ? "" : "-" + (i + 1), Draft.toYamlScalar(destinations.get(i)), tables));
+                  i == 0 ? "" : "-" + (i + 1), Quoting.toYamlScalar(destinations.get(i)), tables));
     }
     return yaml.toString();
   }
@@ -426,7 +427,7 @@ outside-check: {tcp: PORT}
       }
       yaml.append(
               "%s:\n  type: systemd\n  unit: %s\n"
-                  .formatted(Draft.toYamlScalar(name), Draft.toYamlScalar(unit)))
+                  .formatted(Quoting.toYamlScalar(name), Quoting.toYamlScalar(unit)))
           .append(keys.indent(2));
     }
     return new ServicesDraft(

@@ -39,7 +39,8 @@ public final class Quoting {
   public static synchronized String toYamlScalar(String text) {
     // Always quote text that looks like a number or contains separators. SnakeYAML does not
     // recognise all YAML 1.2 numbers, and does not know that the scalar may be placed inside {…}.
-    boolean mayBeUnquoted = !text.matches("[-+]?[.0-9].*|.*[ ,?\\[\\]{}].*|:.*");
+    // Terraform, which also reads the spec, takes y and n for booleans.
+    boolean mayBeUnquoted = !text.matches("[-+]?[.0-9].*|.*[ ,?\\[\\]{}].*|:.*|[yYnN]");
     return mayBeUnquoted && DEFAULT_YAML.dump(text).strip().equals(text)
         ? text
         : toQuotedYamlScalar(text);

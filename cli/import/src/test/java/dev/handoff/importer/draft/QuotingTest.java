@@ -18,4 +18,10 @@ final class QuotingTest {
     List<?> read = new Yaml().load("[" + Quoting.toYamlScalar(text) + "]");
     assertEquals(List.of(text), read);
   }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"y", "N"})
+  void quotesWhatOnlyTerraformTakesForABoolean(String text) {
+    assertEquals('"' + text + '"', Quoting.toYamlScalar(text));
+  }
 }
