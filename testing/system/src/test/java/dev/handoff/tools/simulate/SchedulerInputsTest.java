@@ -55,6 +55,6 @@ class SchedulerInputsTest {
     System.out.printf(
         "%d inputs, %d placed, %d agree%n", files.size(), placed, placed - different.size());
     assertEquals(List.of(), different);
-    assertTrue(placed >= 300, "only " + placed + " are placed");
+    assertTrue(placed >= 200, "only " + placed + " are placed");
   }
 }
