@@ -129,7 +129,6 @@ final class NewServicesTest {
     return new ServiceFindings(
             client.record().withConstraints(List.of(constraints)),
             client.status(),
-            List.of("node-a", "node-b"),
             Set.of("proxy"),
             List.of())
         .errors();
