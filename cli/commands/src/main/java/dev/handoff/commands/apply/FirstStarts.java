@@ -14,6 +14,7 @@ import dev.handoff.ui.client.ClusterClientException.Kind;
 import dev.handoff.ui.client.Polling;
 import java.io.PrintWriter;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -109,7 +110,7 @@ record FirstStarts(
           waiting.put(group, copies);
         }
       }
-      return waiting;
+      return Collections.unmodifiableMap(waiting);
     } catch (ClusterClientException e) {
       // Print the read error instead of throwing it. The spec is already applied, so a failed read
       // must not look like a failed apply.
