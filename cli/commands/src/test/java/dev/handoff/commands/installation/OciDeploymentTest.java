@@ -36,10 +36,11 @@ final class OciDeploymentTest {
 
   @Test
   void readsTheOutputItselfAndWhatTerraformPrints() throws Exception {
-    String printed = "{\"deployment\": {\"type\": [\"object\", {}], \"value\": %s}}";
+    String printed =
+        "{\"deployment\": {\"type\": [\"object\", {}], \"value\": %s}}".formatted(JSON);
 
     assertEquals(PROD, parse(JSON));
-    assertEquals(PROD, Deployment.parse(printed.formatted(JSON)));
+    assertEquals(PROD, Deployment.parse(printed));
   }
 
   @Test

@@ -194,10 +194,10 @@ class CibReaderTest {
   })
   void reportsUnsupportedNodeState(String attribute, String value, String why) {
     String node =
-        "uname='n1'><instance_attributes id='a'><nvpair id='v' name='%s' value='%s'/></instance_attributes></node>";
+        "uname='n1'><instance_attributes id='a'><nvpair id='v' name='%s' value='%s'/></instance_attributes></node>"
+            .formatted(attribute, value);
 
-    assertEquals(
-        why, unsupported(HEALTHY.replace("uname=\"n1\"/>", node.formatted(attribute, value))));
+    assertEquals(why, unsupported(HEALTHY.replace("uname=\"n1\"/>", node)));
   }
 
   @ParameterizedTest
