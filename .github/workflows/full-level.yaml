@@ -28,6 +28,8 @@ jobs:
       - uses: actions/checkout@de0fac2e4500dabe0009e67214ff5f5447ce83dd # v6.0.2
         with:
           persist-credentials: false
+          # UpgradeIT builds version 0.1.0 from the history, which depth 0 fetches whole.
+          fetch-depth: ${{ inputs.part == 'on-demand' && '0' || '1' }}
       - uses: actions/setup-java@dded0888837ed1f317902acf8a20df0ad188d165 # v5.0.0
         with:
           distribution: temurin

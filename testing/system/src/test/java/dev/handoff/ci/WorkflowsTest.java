@@ -61,6 +61,14 @@ final class WorkflowsTest {
   }
 
   @Test
+  void theTestsOnDemandGetTheWholeHistory() throws IOException {
+    Map<?, ?> checkout = stepsUsing(job("full-level", "run"), "checkout").getFirst();
+
+    assertEquals(
+        "${{ inputs.part == 'on-demand' && '0' || '1' }}", at(checkout, "with", "fetch-depth"));
+  }
+
+  @Test
   void theWeeklyRunFollowsTheReadmeOnABareMachine() throws IOException {
     assertEquals(List.of("bare-machine"), parts("weekly", "bare-machine"));
   }

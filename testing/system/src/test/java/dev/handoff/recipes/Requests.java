@@ -18,7 +18,7 @@ import java.util.stream.Stream;
  * Ten short requests a second, each by a process of its own. A request does not wait for the one
  * before it, as independent clients do not.
  */
-final class Requests implements AutoCloseable {
+public final class Requests implements AutoCloseable {
 
   private static final long EVERY_MILLIS = 100;
 
@@ -31,7 +31,7 @@ final class Requests implements AutoCloseable {
   private final Future<?> asking;
   private final long began = System.nanoTime();
 
-  Requests(List<String> command) {
+  public Requests(List<String> command) {
     program = new ProcessBuilder(command).redirectOutput(DISCARD).redirectError(DISCARD);
     asking = clock.scheduleAtFixedRate(this::ask, 0, EVERY_MILLIS, MILLISECONDS);
   }
@@ -54,7 +54,7 @@ final class Requests implements AutoCloseable {
   }
 
   /** Returns the time since the start of the last request that failed, or else of the first one. */
-  Duration sinceLastFailure() {
+  public Duration sinceLastFailure() {
     long last = ended().filter(r -> !r.isAnswered()).mapToLong(Request::began).max().orElse(began);
     return Duration.ofNanos(System.nanoTime() - last);
   }
@@ -64,7 +64,7 @@ final class Requests implements AutoCloseable {
   }
 
   /** Returns the longest time without an answer. It is zero if no request has failed. */
-  Duration gap() {
+  public Duration gap() {
     long last = began;
     long longest = 0;
     for (long answer :

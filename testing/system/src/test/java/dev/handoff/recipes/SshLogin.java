@@ -8,10 +8,10 @@ import java.io.IOException;
 import java.nio.file.Files;
 
 /** Lets an operator log in to the nodes of a test bed, as a user whose sudo needs no password. */
-final class SshLogin {
+public final class SshLogin {
 
   /** What the nodes need for SSH and Ansible. Tests with the same list share their disk image. */
-  static final String PACKAGES = " openssh-server sudo python3-apt nftables";
+  public static final String PACKAGES = " openssh-server sudo python3-apt nftables";
 
   private static final String USER =
       """
@@ -37,7 +37,7 @@ final class SshLogin {
   /**
    * Creates the user, and a program {@code ssh} in the bed's folder that knows the nodes by name.
    */
-  static void allow(TestBed bed) throws IOException, InterruptedException {
+  public static void allow(TestBed bed) throws IOException, InterruptedException {
     bed.shell("ssh-keygen -q -t ed25519 -N '' -f key").orFail();
     StringBuilder settings = new StringBuilder(SETTINGS);
     for (VirtualMachine node : bed.nodes()) {

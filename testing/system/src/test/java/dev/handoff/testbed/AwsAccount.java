@@ -111,6 +111,12 @@ public final class AwsAccount implements AutoCloseable {
             .natGatewayId(gateway));
   }
 
+  /** Takes the installation's tag off all resources. */
+  void removeTags() {
+    ec2.deleteTags(
+        r -> r.resources(idByPlaceholder.values()).tags(Tag.builder().key("handoff").build()));
+  }
+
   /** Replaces the placeholders in a text by this account's IDs. */
   public String withIds(String text) {
     for (var id : idByPlaceholder.entrySet()) {

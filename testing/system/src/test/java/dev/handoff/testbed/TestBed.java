@@ -78,8 +78,9 @@ public final class TestBed {
   private final Map<Host, Ec2Metadata> metadata = new HashMap<>();
   private final Path folder = Files.createTempDirectory("handoff-bed");
   private final Vpc vpc = own(new Vpc());
-  // The acceptance run refuses an installation whose name does not say that it is disposable.
-  private final String installation = "acceptance-" + vpc.router().name();
+  // The acceptance run refuses an installation whose name does not say that it is disposable, and
+  // Terraform a name of more than 30 characters.
+  private final String installation = "acceptance-" + vpc.router().name().replace("-router", "");
   private final String suite;
   private final AwsAccount account;
   private final AwsApi api;
@@ -241,13 +242,28 @@ public final class TestBed {
    */
   public void enroll(String cluster, String settings) throws IOException, InterruptedException {
     for (VirtualMachine node : nodes) {
-      node.write("/etc/systemd/system/handoff-beacon.service.d/test-bed.conf", UNIT + store + "\n");
+      pointToStore(node);
       node.install(artifact("handoff-beacon_*_" + node.sh("dpkg --print-architecture") + ".deb"));
       node.write(
           "/etc/handoff/beacon.yaml",
           BEACON.formatted(cluster, node.name(), installation, REGION) + settings);
       node.sh("systemctl restart handoff-beacon || { journalctl -u handoff-beacon; exit 1; }");
     }
+  }
+
+  /**
+   * Prepares for an installation by {@code handoff init}, Terraform and {@code handoff enroll}. No
+   * resource has the installation's tag any more, and a beacon will find the store.
+   */
+  public void prepareForTerraform() throws IOException {
+    account.removeTags();
+    for (VirtualMachine node : nodes) {
+      pointToStore(node);
+    }
+  }
+
+  private void pointToStore(VirtualMachine node) throws IOException {
+    node.write("/etc/systemd/system/handoff-beacon.service.d/test-bed.conf", UNIT + store + "\n");
   }
 
   private Path artifact(String glob) throws IOException {
@@ -425,6 +441,11 @@ public final class TestBed {
   /** Returns a view of a cluster in the store. */
   public StoredCluster stored(String cluster) {
     return own(new StoredCluster(installation, cluster));
+  }
+
+  /** Returns the name of the installation, after which its tables and its topic are named. */
+  public String installation() {
+    return installation;
   }
 
   public String suite() {

@@ -67,9 +67,20 @@ final class Workstation implements AutoCloseable {
 
   /** Sets where handoff finds Lambda and Systems Manager. Terraform finds everything on moto. */
   void useServicesAt(URI services) throws IOException {
-    installHandoff(
-        "AWS_ENDPOINT_URL_LAMBDA=%1$s AWS_ENDPOINT_URL_SSM=%1$s AWS_ENDPOINT_URL_DYNAMODB=%2$s"
-            .formatted(services, DynamoDbLocalServer.shared().endpoint()));
+    installHandoff(endpoints(services));
+  }
+
+  /** Like {@link #useServicesAt}, for the handoff of an unpacked tarball. */
+  void usePackage(Path unpacked, URI services) throws IOException {
+    install(
+        "handoff",
+        "%s HOME=%s %s/bin/handoff"
+            .formatted(endpoints(services), directory.getParent(), unpacked));
+  }
+
+  private static String endpoints(URI services) {
+    return "AWS_ENDPOINT_URL_LAMBDA=%1$s AWS_ENDPOINT_URL_SSM=%1$s AWS_ENDPOINT_URL_DYNAMODB=%2$s"
+        .formatted(services, DynamoDbLocalServer.shared().endpoint());
   }
 
   private void installHandoff(String variables) throws IOException {
