@@ -127,6 +127,9 @@ record GroupFacts(
   /** Returns the outage that this evaluation finds, or null if the group's clients are served. */
   @Nullable Onset findOnset() {
     ActiveWarning condition = findCondition().orElse(null);
+    if (condition != null && condition.raised() == null && awaitsRestartedBeacon()) {
+      return null;
+    }
     if (condition != null) {
       // A route at its NAT gateway pages, but its clients are served.
       return assignment().fallback() != null
@@ -173,6 +176,37 @@ record GroupFacts(
     boolean keepsOwner = assignment().epoch() == stored.group(group.name()).epoch();
     Instant unheardSince = keepsOwner ? owner.findUnheardSince().orElse(null) : null;
     return new Onset(since, new Down(cause, reason, false, false, unheardSince), false);
+  }
+
+  /**
+   * Returns whether a served group is in doubt only because the owner has yet to check some
+   * services, as in the first heartbeats after a restart of its beacon.
+   */
+  private boolean awaitsRestartedBeacon() {
+    if (wasDown()
+        || !assignment().isSettled(group)
+        || !(liveness.verdictOf(assignment().owner()) instanceof LivenessVerdict.Alive owner)
+        || !assignment().ordersStart(owner.beat().node(), owner.beat().boot())
+        || !owner.beat().node().equals(serving.statusOf(group).node())) {
+      return false;
+    }
+    List<ResourceReport> notRunning =
+        owner.beat().resources().stream()
+            .filter(report -> group.requiresResource(report.resource()))
+            .filter(report -> report.state() != ResourceReport.State.RUNNING)
+            .toList();
+    return !notRunning.isEmpty() && notRunning.stream().allMatch(this::awaitsFirstCheck);
+  }
+
+  /** Returns whether a service has no result of a check yet, and may be running. */
+  private boolean awaitsFirstCheck(ResourceReport report) {
+    return report.detail() == null
+        && switch (report.state()) {
+          case UNKNOWN -> true;
+          // A beacon cannot inspect an external service, so it goes through a start again.
+          case STOPPED, STARTING -> group.isExternal(report.resource());
+          case RUNNING, STOPPING, FAILED -> false;
+        };
   }
 
   /** Returns the loss of a node that has yet to release the group, as during a planned move. */

@@ -5,7 +5,6 @@ import static java.util.stream.Collectors.joining;
 import dev.handoff.controller.eligibility.Eligibility;
 import dev.handoff.controller.liveness.ClusterLiveness;
 import dev.handoff.controller.liveness.LivenessVerdict;
-import dev.handoff.controller.record.ActiveWarning;
 import dev.handoff.controller.record.Assignment;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.controller.record.EvaluationGap;
@@ -214,23 +213,7 @@ public record Outages(ClusterRecord record, Serving serving, ClusterLiveness liv
             .filter(service -> !eligibility.isServiceUp(service))
             .toList();
     return !notUp.isEmpty()
-        && notUp.stream()
-            .allMatch(service ->
-                isWaitingForUnprovenMonitor(service, beat)
-                    || isCheckedAfterBeaconRestart(group, service, beat));
-  }
-
-  /**
-   * Returns whether an external service of a served group is reported as starting, and no check has
-   * failed. A restarted beacon reports that until the first check ends, although nothing starts.
-   */
-  private boolean isCheckedAfterBeaconRestart(GroupSpec group, Service service, Beat beat) {
-    return group.isExternal(service.name())
-        && record.group(group.name()).isSettled(group)
-        && ActiveWarning.find(record, WarningKind.GROUP_DOWN, group.name()).isEmpty()
-        && beat.resource(service.name())
-            .filter(it -> it.state() == ResourceReport.State.STARTING && it.detail() == null)
-            .isPresent();
+        && notUp.stream().allMatch(service -> isWaitingForUnprovenMonitor(service, beat));
   }
 
   private boolean isWaitingForUnprovenMonitor(Service service, Beat beat) {

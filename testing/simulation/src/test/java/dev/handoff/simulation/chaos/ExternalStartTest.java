@@ -3,12 +3,16 @@ package dev.handoff.simulation.chaos;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.handoff.controller.TestRecords;
+import dev.handoff.events.Beat;
 import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.Warning;
 import dev.handoff.events.WarningKind;
+import dev.handoff.events.json.Json;
+import dev.handoff.events.json.MalformedMessageException;
 import dev.handoff.simulation.fault.FaultKind;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -64,6 +68,27 @@ final class ExternalStartTest extends ScriptedCluster {
       pass(Duration.ofSeconds(61));
       begin("a", FaultKind.BEACON_CRASH).run();
     }
+    pass(Duration.ofMinutes(2));
+
+    assertEquals(List.of(), events(ClusterEvent.OutageEnded.class));
+  }
+
+  /** On a busy machine, a beacon sends its first heartbeat before it has inspected the units. */
+  @Test
+  void aUnitThatARestartedBeaconHasYetToInspectIsNoOutage() throws MalformedMessageException {
+    apply(boot(SPEC.replace("link: {}", "").replace("external", "systemd, unit: httpd")));
+    pass(Duration.ofMinutes(2));
+    Runnable restart = begin("a", FaultKind.BEACON_CRASH);
+    pass(Duration.ofMillis(500));
+    String last = Json.write(Objects.requireNonNull(cloud.mailbox("c/a").beat()));
+    Beat first =
+        Json.read(
+            last.replace("\"running\"", "\"unknown\"").replace("\"active\"", "\"backup\""),
+            Beat.class);
+
+    cloud.mailbox("c/a").put(first);
+    functions.urgent(first);
+    queue.after(Duration.ofSeconds(1), restart);
     pass(Duration.ofMinutes(2));
 
     assertEquals(List.of(), events(ClusterEvent.OutageEnded.class));
