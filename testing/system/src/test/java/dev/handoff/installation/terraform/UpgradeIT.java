@@ -8,8 +8,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import dev.handoff.controller.record.ActiveWarning;
+import dev.handoff.events.ClusterEvent.OutageEnded;
 import dev.handoff.events.WarningKind;
 import dev.handoff.events.spec.Address;
+import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.OutsideCheck;
 import dev.handoff.events.spec.SelfFencing;
 import dev.handoff.manual.Excerpt;
@@ -160,10 +162,7 @@ final class UpgradeIT {
     assertHistoryBeginsWith(history);
     assertEquals(identities(laterHistory), identities(history().subList(0, laterHistory.size())));
     cutPower("after the rollback");
-
-    undisturbed("the second upgrade", this::upgradeTheFunction);
-    shell.type("handoff report --since 1h --json");
-    shell.type("handoff history");
+    assertEquals(Optional.empty(), stored.record().availabilityOf("app"));
   }
 
   private void installTheFirstRelease() throws Exception {
@@ -248,23 +247,25 @@ final class UpgradeIT {
         .onFail();
   }
 
+  /** The guide's edits must give a file that 0.1.0 reads as the spec that is stored. */
   private void rollBack() throws Exception {
-    var spec = stored.record().spec();
+    ClusterSpec spec = stored.record().spec();
     install(oldCommand);
+    assertRefused("handoff validate cluster.yaml", "prefix", "after");
+    edit("cluster.yaml", ", prefix: none", "");
+    edit("cluster.yaml", "do: stop", "do: stop, after: 4s");
+    edit("cluster.yaml", "outside-check: \\{", "outside-check: {on-fail: move, ");
+    assertRefused("handoff validate cluster.yaml", "timeout");
+    edit(
+        "cluster.yaml",
+        "\\z",
+        "heartbeat: {timeout: " + spec.beat().timeout().toSeconds() + "s}\n");
+
     follow(Excerpt.ROLL_BACK_BEACONS);
     follow(Excerpt.ROLL_BACK_WITH_TERRAFORM);
     assertVersions(oldCommand, oldCommand);
     assertEquals(spec, stored.record().spec());
 
-    assertRefused("handoff validate cluster.yaml", "prefix");
-    edit("cluster.yaml", ", prefix: none", "");
-    shell.attempt("handoff validate cluster.yaml");
-    edit(
-        "cluster.yaml",
-        "\\{do: stop}",
-        "{do: stop, after: %ds}\nheartbeat: {timeout: %ds}"
-            .formatted(spec.selfFencing().after().toSeconds(), spec.beat().timeout().toSeconds()));
-    edit("cluster.yaml", "outside-check: \\{", "outside-check: {on-fail: move, ");
     shell.type("handoff apply cluster.yaml");
     assertEquals(spec, stored.record().spec());
   }
@@ -277,6 +278,7 @@ final class UpgradeIT {
     List<String> processes = serverProcesses();
     int moves = bed.api().changes().size();
     int mails = bed.api().mails().size();
+    long entries = stored.nextEntry();
     System.out.println("== " + what);
     try (var proxy = client(Host.INTERNET, PROXY);
         var app = client(Host.CLIENTS, APP)) {
@@ -287,6 +289,9 @@ final class UpgradeIT {
       app.assertAllAnswersAre(owner.name());
       assertEquals(processes, serverProcesses(), "a server was started or stopped");
       assertEquals(moves, bed.api().changes().size(), "an address was moved");
+      assertEquals(
+          List.of(),
+          stored.eventsFrom(entries).stream().filter(OutageEnded.class::isInstance).toList());
       assertEquals(
           List.of(),
           mailsFrom(mails).stream().filter(mail -> !mail.severity().equals("info")).toList());
