@@ -5,7 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.handoff.commands.SimulatedAccount.Result;
-import dev.handoff.ui.text.SuggestedCommands;
+import dev.handoff.events.text.SuggestedCommands;
+import dev.handoff.ui.text.LineWrapper;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -84,7 +85,8 @@ final class SuggestedCommandsTest {
   void theNoteIsWrappedBecauseALiveScreenCutsLongLines() {
     assertEquals(
         List.of("note: the suggested commands also need", "  --cluster api"),
-        SuggestedCommands.ofCluster("api").formatNote(40));
+        LineWrapper.wrap(
+            "", "  ", SuggestedCommands.ofCluster("api").formatNote().orElseThrow(), 40));
   }
 
   @Test

@@ -7,6 +7,7 @@ import dev.handoff.beacon.config.OciConfig.Stream;
 import dev.handoff.config.Fields;
 import dev.handoff.config.Formats;
 import dev.handoff.config.Problems;
+import dev.handoff.events.Schedule;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,7 +22,7 @@ final class OciReader {
   private static final List<String> API_KEY_FIELDS =
       List.of("tenancy", "user", "fingerprint", "key-file");
 
-  private static final Duration DEFAULT_EVALUATION_INTERVAL = Duration.ofMinutes(1);
+  private static final Duration DEFAULT_EVALUATION_INTERVAL = Schedule.INTERVAL;
 
   private static final Pattern REALM_DOMAIN = Pattern.compile(".*\\.oci\\.(.+)");
 

@@ -4,6 +4,7 @@ import dev.handoff.commands.change.CommandText;
 import dev.handoff.commands.change.TrackedChange;
 import dev.handoff.events.OperatorCommand;
 import dev.handoff.events.spec.ClusterSpec;
+import dev.handoff.events.text.SuggestedCommands;
 
 /**
  * What {@code apply} says if it ends early. Only the running command knows the former spec, so
@@ -37,6 +38,6 @@ record ApplyAdvice(CommandText text, ClusterSpec spec) implements TrackedChange.
 
   /** Returns a command that names the cluster, because the directory may name another. */
   private String forSameCluster(String verb) {
-    return "handoff " + verb + " --cluster " + spec.cluster();
+    return SuggestedCommands.ofCluster(spec.cluster()).complete("handoff " + verb);
   }
 }

@@ -1,6 +1,6 @@
 package dev.handoff.commands.change;
 
-import dev.handoff.ui.text.SuggestedCommands;
+import dev.handoff.events.text.SuggestedCommands;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;

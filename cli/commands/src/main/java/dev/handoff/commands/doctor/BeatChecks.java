@@ -5,6 +5,7 @@ import dev.handoff.events.Beat;
 import dev.handoff.events.Orders;
 import dev.handoff.events.ResourceReport;
 import dev.handoff.events.ResourceReport.State;
+import dev.handoff.events.Schedule;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.text.TimeText;
 import java.time.Duration;
@@ -29,7 +30,7 @@ final class BeatChecks {
    * The maximum age of the cluster's record while the controller's schedule is working. The
    * schedule fires every minute, but each run can be up to a minute late.
    */
-  private static final Duration MAX_RECORD_AGE = Duration.ofSeconds(150);
+  private static final Duration MAX_RECORD_AGE = Schedule.ONE_RUN.plus(Schedule.INTERVAL);
 
   private final ClusterSpec spec;
   private final @Nullable String cliVersion;

@@ -6,6 +6,7 @@ import dev.handoff.controller.serving.Takeover;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.GroupSpec;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -16,6 +17,7 @@ import java.util.stream.Stream;
 final class VerdictChecks {
 
   private static final String AREA = "failover";
+  private static final String STATUS = "handoff status";
 
   private VerdictChecks() {}
 
@@ -47,26 +49,19 @@ final class VerdictChecks {
     ServiceStatus service = serving.statusOf(group);
     Takeover takeover = serving.takeover(group);
     String state = cluster + ": " + service.describeAsSentence(group.name());
-    String statusCommand = "handoff status --cluster " + cluster;
     if (service.outage() == ServiceStatus.Outage.TRANSIENT) {
-      return Check.warn(AREA, state, "a start or a handover is under way: " + statusCommand);
+      return Check.warn(AREA, state, "a start or a handover is under way: " + STATUS);
     }
     if (takeover.obstacle() != null) {
       String why =
-          takeover.obstacle().equals(Takeover.NO_CANDIDATE)
-              ? takeover.describeBarredNodes()
-              : takeover.obstacle();
-      return Check.fail(
-          AREA,
-          state + ", and cannot fail over (" + why + ")",
-          suggestFix(takeover, statusCommand));
+          Objects.requireNonNullElseGet(takeover.suspension(), takeover::describeBarredNodes);
+      return Check.fail(AREA, state + ", and cannot fail over (" + why + ")", suggestFix(takeover));
     }
     if (service.outage() == ServiceStatus.Outage.LASTING) {
-      return Check.fail(AREA, state, statusCommand);
+      return Check.fail(AREA, state, STATUS);
     }
     if (service.outage() == null && !service.isServed()) {
-      return Check.warn(
-          AREA, state, "the route returns when a node has proved healthy: " + statusCommand);
+      return Check.warn(AREA, state, "the route returns when a node has proved healthy: " + STATUS);
     }
     return Check.ok(
         AREA,
@@ -75,14 +70,13 @@ final class VerdictChecks {
             : state);
   }
 
-  private static String suggestFix(Takeover takeover, String defaultFix) {
+  private static String suggestFix(Takeover takeover) {
+    if (takeover.backup() == Takeover.Backup.BLOCKED_BY_CLOUD) {
+      return "see the lines on permissions and the network; the schedule notices a repair";
+    }
     return takeover.barred().stream()
         .flatMap(bar -> bar.remedies().stream())
-        .map(remedy ->
-            remedy.equals("handoff doctor")
-                ? "see the lines on permissions and the network; the schedule notices a repair"
-                : remedy)
         .findFirst()
-        .orElse(defaultFix);
+        .orElse(STATUS);
   }
 }

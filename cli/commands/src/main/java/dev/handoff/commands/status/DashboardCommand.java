@@ -3,13 +3,13 @@ package dev.handoff.commands.status;
 import dev.handoff.commands.connection.TargetOptions;
 import dev.handoff.commands.connection.TargetOptions.NoControllerException;
 import dev.handoff.dispatch.SystemTime;
+import dev.handoff.events.text.SuggestedCommands;
 import dev.handoff.ui.BaseCommand;
 import dev.handoff.ui.ExitCode;
 import dev.handoff.ui.InvalidInputException;
 import dev.handoff.ui.client.ClusterClient;
 import dev.handoff.ui.client.ClusterClientException;
 import dev.handoff.ui.dashboard.DashboardServer;
-import dev.handoff.ui.text.SuggestedCommands;
 import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -74,7 +74,7 @@ public final class DashboardCommand extends BaseCommand {
     } catch (ClusterClientException _) {
       // The dashboard's first page shows this error.
     }
-    new SuggestedCommands(options).formatNote(Integer.MAX_VALUE).forEach(err()::println);
+    new SuggestedCommands(options).formatNote().ifPresent(err()::println);
   }
 
   /**

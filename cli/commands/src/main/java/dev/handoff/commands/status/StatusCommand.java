@@ -17,6 +17,7 @@ import dev.handoff.ui.status.ClusterView;
 import dev.handoff.ui.status.StatusText;
 import dev.handoff.ui.text.AnsiColors;
 import dev.handoff.ui.text.JsonLine;
+import dev.handoff.ui.text.LineWrapper;
 import dev.handoff.ui.text.RelativeTime;
 import java.io.IOException;
 import java.time.Instant;
@@ -179,7 +180,10 @@ public final class StatusCommand extends BaseCommand {
     if (!notice.isEmpty()) {
       frame.add(notice);
     }
-    frame.addAll(connection.suggestedCommands().formatNote(columns));
+    connection
+        .suggestedCommands()
+        .formatNote()
+        .ifPresent(note -> frame.addAll(LineWrapper.wrap("", "  ", note, columns)));
     frame.addAll(lines);
     return frame;
   }

@@ -3,6 +3,7 @@ package dev.handoff.lab.command;
 import dev.handoff.config.SpecResult;
 import dev.handoff.dispatch.SystemTime;
 import dev.handoff.events.OperatorCommand;
+import dev.handoff.events.Schedule;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.Limits;
 import dev.handoff.lab.scenario.FailoverScenario;
@@ -81,7 +82,7 @@ public class LabCommand extends BaseCommand {
       converter = DurationWithUnit.class,
       description =
           "The interval between scheduled runs of the controller. Default:" + " ${DEFAULT-VALUE}.")
-  private Duration schedule = Duration.ofMinutes(1);
+  private Duration schedule = Schedule.INTERVAL;
 
   @Option(
       names = "--dashboard",

@@ -1,12 +1,12 @@
 package dev.handoff.ui.dashboard;
 
 import dev.handoff.controller.history.Interruption;
-import dev.handoff.controller.record.EvaluationGap;
 import dev.handoff.events.Cause;
 import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.ClusterEvent.UnknownTimeEnded;
 import dev.handoff.events.Hold;
 import dev.handoff.events.JournalEntry;
+import dev.handoff.events.Schedule;
 import dev.handoff.ui.dashboard.DashboardTimeline.SpanKind;
 import dev.handoff.ui.dashboard.LaneBuilder.State;
 import dev.handoff.ui.status.ClusterView.NodeView;
@@ -117,7 +117,7 @@ final class NodeLane {
    * all nodes are silent, and an interruption that began shortly before narrows the time down.
    */
   private Instant findEarliestLoss(Instant heldAt) {
-    Instant earliest = heldAt.minus(EvaluationGap.TWO_SCHEDULED_RUNS);
+    Instant earliest = heldAt.minus(Schedule.TWO_RUNS);
     return interruptions.stream()
         .filter(each -> each.until() == null || !each.until().isBefore(heldAt))
         .map(Interruption::since)
@@ -133,7 +133,7 @@ final class NodeLane {
   private Instant findEndOfDoubt(Instant holdEnd) {
     return findNextChange(holdEnd.minusNanos(1))
         .map(JournalEntry::at)
-        .filter(at -> at.isBefore(holdEnd.plus(EvaluationGap.TWO_SCHEDULED_RUNS)))
+        .filter(at -> at.isBefore(holdEnd.plus(Schedule.TWO_RUNS)))
         .orElse(holdEnd);
   }
 

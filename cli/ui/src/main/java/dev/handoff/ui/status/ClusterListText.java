@@ -1,12 +1,12 @@
 package dev.handoff.ui.status;
 
 import dev.handoff.controller.warning.OpenAlert;
+import dev.handoff.events.text.SuggestedCommands;
 import dev.handoff.ui.status.ClusterHealth.Level;
 import dev.handoff.ui.status.ClusterHealth.Problem;
 import dev.handoff.ui.status.ClusterView.GroupView;
 import dev.handoff.ui.text.AnsiColors;
 import dev.handoff.ui.text.Row;
-import dev.handoff.ui.text.SuggestedCommands;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumMap;

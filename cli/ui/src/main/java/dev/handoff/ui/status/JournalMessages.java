@@ -1,6 +1,7 @@
 package dev.handoff.ui.status;
 
 import dev.handoff.controller.history.Handover;
+import dev.handoff.controller.selection.IneligibilityReasons;
 import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.Hold;
 import dev.handoff.events.JournalEntry;
@@ -211,7 +212,7 @@ public final class JournalMessages {
   private static String formatReasonsSuffix(List<String> reasons) {
     return reasons.isEmpty()
         ? ""
-        : ": " + String.join("; ", reasons).replaceAll(" \\(fix: [^)]*\\)", "");
+        : ": " + IneligibilityReasons.removeRemedies(String.join("; ", reasons));
   }
 
   private static String groupOrClusterPrefix(@Nullable String group) {

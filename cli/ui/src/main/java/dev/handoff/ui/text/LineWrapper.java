@@ -1,5 +1,6 @@
 package dev.handoff.ui.text;
 
+import dev.handoff.events.text.SuggestedCommands;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.MatchResult;

@@ -239,7 +239,7 @@ class ClusterViewBuilderTest {
                 "node-a", "boot-1", new Phase.Moving(handover, null, false, NOW, null, false));
 
     assertEquals(
-        "waits until node-b must have stopped: " + handover.cause().describe(),
+        "it starts once node-b has had time to stop it: " + handover.cause().describe(),
         view(moved, Presence.UNREACHABLE, beat()).groups().getFirst().detail());
   }
 

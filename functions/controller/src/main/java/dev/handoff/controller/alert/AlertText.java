@@ -10,13 +10,13 @@ import dev.handoff.events.Severity;
 import dev.handoff.events.Warning;
 import dev.handoff.events.WarningDefinition.Trait;
 import dev.handoff.events.WarningKind;
+import dev.handoff.events.text.SuggestedCommands;
 import dev.handoff.events.text.TimeText;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
-import java.util.regex.Pattern;
 
 /**
  * Formats the body of an alert email. The body gives the effect on clients, the event and its
@@ -30,11 +30,6 @@ final class AlertText {
    * possible cause.
    */
   private static final Duration SUSPECT_CHANGE_WINDOW = Duration.ofMinutes(15);
-
-  /** Matches a suggested command that acts on one cluster, up to its last argument. */
-  private static final Pattern CLUSTER_COMMAND =
-      Pattern.compile(
-          "(?<='|[: ] )handoff (?!manual|init|enroll|destroy|apply'|status --all)[a-z]+( (?!--cluster)[\\w.-]+)*(?=[')]|$)");
 
   private final List<String> lines = new ArrayList<>();
 
@@ -122,9 +117,8 @@ final class AlertText {
    * clusters.
    */
   private static String completeCommands(String line, String cluster) {
-    return CLUSTER_COMMAND
-        .matcher(line.replace("handoff apply FILE", "handoff apply cluster.yaml"))
-        .replaceAll("$0 --cluster " + cluster);
+    return SuggestedCommands.ofCluster(cluster)
+        .complete(line.replace("handoff apply FILE", "handoff apply cluster.yaml"));
   }
 
   /**

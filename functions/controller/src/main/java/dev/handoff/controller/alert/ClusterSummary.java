@@ -7,6 +7,7 @@ import dev.handoff.controller.record.Phase;
 import dev.handoff.controller.record.RequiredResources;
 import dev.handoff.controller.record.RuntimeConstraint;
 import dev.handoff.controller.record.RuntimeConstraint.Kind;
+import dev.handoff.controller.serving.HandoverStep;
 import dev.handoff.controller.serving.ServiceStatus;
 import dev.handoff.controller.serving.Takeover;
 import dev.handoff.events.ClusterEvent;
@@ -81,9 +82,7 @@ final class ClusterSummary {
       return lines;
     }
     List<String> truncated = new ArrayList<>(lines.subList(0, MAX_LINES - 1));
-    truncated.add(
-        "and %d more: handoff status --cluster %s"
-            .formatted(lines.size() - truncated.size(), entry.cluster()));
+    truncated.add("and %d more: handoff status".formatted(lines.size() - truncated.size()));
     return List.copyOf(truncated);
   }
 
@@ -167,29 +166,18 @@ final class ClusterSummary {
    */
   private static String describeProgress(
       GroupSpec group, Assignment assignment, ServiceStatus status) {
-    String to = assignment.destination();
-    String otherHolders = Phrases.joinWithAnd(assignment.otherHolders());
+    List<String> inactive = assignment.inactive();
     return switch (assignment.phase()) {
-      case Phase.Releasing _ when to == null -> "; it is being stopped on " + otherHolders;
-      case Phase.Releasing _ ->
-          "; it goes to %s once it has stopped on %s".formatted(to, otherHolders);
-      case Phase.Waiting waiting ->
-          "; starts on " + assignment.owner() + " after " + waiting.first();
-      case Phase.Moving moving when moving.moved() != null ->
-          "; it starts once " + otherHolders + " has had time to stop it";
-      case Phase.Moving _ -> "; its addresses are moving to " + to;
       case Phase.PartiallyActive _
-          when status.isServed()
-              && RequiredResources.areStoppedBySpec(group, assignment.inactive()) ->
-          "; " + String.join(", ", assignment.inactive()) + " stopped";
+          when status.isServed() && RequiredResources.areStoppedBySpec(group, inactive) ->
+          "; " + String.join(", ", inactive) + " stopped";
       // Show "starting" only if the start will end an outage. For example, the group may already be
       // served, because Handoff found it running. Or the owner may be allowed to take only the
       // address, without the services.
       case Phase.Starting _
-          when !status.isServed()
-              && RequiredResources.servesWithout(group, assignment.inactive()) ->
-          "; starting on " + assignment.owner();
-      case Phase.Starting _, Phase.Stopped _, Phase.Settled _, Phase.PartiallyActive _ -> "";
+          when status.isServed() || !RequiredResources.servesWithout(group, inactive) ->
+          "";
+      case Phase _ -> HandoverStep.describe(assignment).map("; "::concat).orElse("");
     };
   }
 

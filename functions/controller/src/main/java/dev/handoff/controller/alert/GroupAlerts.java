@@ -64,7 +64,7 @@ final class GroupAlerts {
       return null;
     }
     boolean failover = changed.cause().isFailure();
-    String moveText = describeMove(changed);
+    String moveText = describeMove(changed).text();
     String why = " (" + changed.cause().describe() + ")";
     String group = changed.group();
     return AlertContent.of(
@@ -81,30 +81,33 @@ final class GroupAlerts {
 
   /** Returns where the group went and how long that took, as in "is back at a after 29 s". */
   static String describeResult(JournalEntry entry, ClusterEvent.OwnerChanged changed) {
-    String moveText = describeMove(changed);
+    MoveText move = describeMove(changed);
     if (changed.cause() instanceof Cause.Adopted) {
       // Omit the duration. Someone moved the group outside Handoff, so Handoff does not know how
       // long the move took.
-      return moveText;
+      return move.text();
     }
-    String within =
-        changed.cause() instanceof Cause.Drift
-            ? " after at most "
-            : moveText.startsWith("moved") ? " in " : " after ";
-    return moveText + within + formatDuration(Handover.Timing.of(entry, changed).total());
+    String duration = formatDuration(Handover.Timing.of(entry, changed).total());
+    return move.text() + " " + move.beforeDuration() + " " + duration;
   }
 
-  private static String describeMove(ClusterEvent.OwnerChanged changed) {
+  /** Where a group went, and the words that introduce how long that took. */
+  private record MoveText(String text, String beforeDuration) {}
+
+  private static MoveText describeMove(ClusterEvent.OwnerChanged changed) {
     String from = changed.from();
+    String to = changed.to();
+    boolean hasNoOtherOrigin = from == null || from.equals(to);
     return switch (changed.cause()) {
-      case Cause.Drift _ -> "is back at " + changed.to();
-      case Cause cause when cause.isRollback() -> "is back at " + changed.to();
-      case Cause.Cancelled _, Cause.Adopted _ -> "stays on " + changed.to();
-      case Cause.NodeEligible _ when from == null || from.equals(changed.to()) ->
-          "is served again by " + changed.to();
-      case Cause _ when from == null || from.equals(changed.to()) ->
-          (changed.addresses().isEmpty() ? "runs on " : "is served by ") + changed.to();
-      default -> "moved " + from + " -> " + changed.to();
+      case Cause.Drift _ -> new MoveText("is back at " + to, "after at most");
+      case Cause cause when cause.isRollback() -> new MoveText("is back at " + to, "after");
+      case Cause.Cancelled _, Cause.Adopted _ -> new MoveText("stays on " + to, "after");
+      case Cause.NodeEligible _ when hasNoOtherOrigin ->
+          new MoveText("is served again by " + to, "after");
+      case Cause _ when hasNoOtherOrigin ->
+          new MoveText(
+              (changed.addresses().isEmpty() ? "runs on " : "is served by ") + to, "after");
+      default -> new MoveText("moved " + from + " -> " + to, "in");
     };
   }
 

@@ -1,5 +1,6 @@
 package dev.handoff.controller.alert;
 
+import dev.handoff.controller.selection.IneligibilityReasons;
 import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.Downtime;
 import dev.handoff.events.Severity;
@@ -23,7 +24,7 @@ final class WarningAlerts {
     // Remove the "(fix: ...)" commands from the subject, where they could be truncated. The "Why"
     // section shows them in full.
     String subject =
-        warning.fillPlaceholders(definition.subject()).replaceAll(" \\(fix: [^)]*\\)", "");
+        IneligibilityReasons.removeRemedies(warning.fillPlaceholders(definition.subject()));
     String lasted =
         event.lasted().isPositive() ? " (for " + TimeText.formatDuration(event.lasted()) + ")" : "";
     return AlertContent.of(warning.severity(), subject + lasted, definition.meaning())

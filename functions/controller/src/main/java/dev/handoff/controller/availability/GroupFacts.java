@@ -21,6 +21,7 @@ import dev.handoff.events.ClusterEvent.UnknownTimeEnded.Why;
 import dev.handoff.events.Hold;
 import dev.handoff.events.JournalEntry;
 import dev.handoff.events.ResourceReport;
+import dev.handoff.events.Schedule;
 import dev.handoff.events.WarningKind;
 import dev.handoff.events.spec.GroupSpec;
 import java.time.Duration;
@@ -228,8 +229,7 @@ record GroupFacts(
               .filter(Down::planned)
               .isPresent()
           || (apply != null
-              && now.isBefore(
-                  apply.at().plus(group.stopTime()).plus(EvaluationGap.TWO_SCHEDULED_RUNS)));
+              && now.isBefore(apply.at().plus(group.stopTime()).plus(Schedule.TWO_RUNS)));
     }
     if (handover.cause() instanceof Cause.OrderedAfter(String first)) {
       Phase.Handover cause = decided.group(first).phase().handoverUnderWay();

@@ -4,12 +4,12 @@ import dev.handoff.controller.liveness.ClusterLiveness;
 import dev.handoff.controller.liveness.LivenessVerdict;
 import dev.handoff.controller.record.Assignment;
 import dev.handoff.controller.record.ClusterRecord;
-import dev.handoff.controller.record.EvaluationGap;
 import dev.handoff.controller.record.LastBeat;
 import dev.handoff.controller.record.NodeRecord;
 import dev.handoff.events.Beat;
 import dev.handoff.events.Cause;
 import dev.handoff.events.ResourceReport;
+import dev.handoff.events.Schedule;
 import dev.handoff.events.link.LinkReport;
 import dev.handoff.events.spec.BeatSpec;
 import dev.handoff.events.spec.GroupSpec;
@@ -198,7 +198,7 @@ record OwnerFault(
    * evaluation stores each heartbeat that stays the last within two scheduled runs.
    */
   private static Instant limitClockError(Instant sent, LastBeat recorded) {
-    return Collections.max(List.of(sent, recorded.since().minus(EvaluationGap.TWO_SCHEDULED_RUNS)));
+    return Collections.max(List.of(sent, recorded.since().minus(Schedule.TWO_RUNS)));
   }
 
   private boolean isSilent() {

@@ -1,7 +1,7 @@
 package dev.handoff.controller.record;
 
 import dev.handoff.events.Hold;
-import java.time.Duration;
+import dev.handoff.events.Schedule;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.Optional;
@@ -13,14 +13,11 @@ import java.util.stream.Stream;
  */
 public final class EvaluationGap {
 
-  /** The time for two scheduled runs of the controller, with a margin. */
-  public static final Duration TWO_SCHEDULED_RUNS = Duration.ofSeconds(130);
-
   private EvaluationGap() {}
 
   /** Returns the time of the last run if that is over two scheduled runs ago, or else empty. */
   public static Optional<Instant> findStart(ClusterRecord record, Instant now) {
-    return findLastRun(record).filter(last -> now.isAfter(last.plus(TWO_SCHEDULED_RUNS)));
+    return findLastRun(record).filter(last -> now.isAfter(last.plus(Schedule.TWO_RUNS)));
   }
 
   /**

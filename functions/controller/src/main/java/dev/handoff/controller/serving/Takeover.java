@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param lastResort an explanatory sentence for each candidate that would be chosen only as a last
  *     resort, by node name
  * @param barred the nodes other than the owner that cannot take over
- * @param obstacle why the group cannot fail over, or null if it can or is not expected to
+ * @param suspension why no group of the cluster fails over, or null if failovers are not suspended
  * @param nextAttempt the next attempt on a node that past failures keep out while the owner is
  *     failing, or null if none is planned
  */
@@ -25,7 +25,7 @@ public record Takeover(
     List<String> candidates,
     Map<String, String> lastResort,
     List<Barred> barred,
-    @Nullable String obstacle,
+    @Nullable String suspension,
     Retries.@Nullable Attempt nextAttempt) {
 
   /** The result for a group that has no backups, and is not expected to fail over. */
@@ -39,6 +39,14 @@ public record Takeover(
     candidates = List.copyOf(candidates);
     lastResort = SortedCopy.of(lastResort);
     barred = List.copyOf(barred);
+  }
+
+  /** Returns why the group cannot fail over, or null if it can or is not expected to. */
+  public @Nullable String obstacle() {
+    if (backup == Backup.NOT_EXPECTED) {
+      return null;
+    }
+    return suspension == null && candidates.isEmpty() ? NO_CANDIDATE : suspension;
   }
 
   /** Returns the reason of each node that cannot take over, in one line. */

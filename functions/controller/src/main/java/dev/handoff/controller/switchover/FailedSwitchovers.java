@@ -14,6 +14,7 @@ import dev.handoff.controller.record.RuntimeConstraint.Kind;
 import dev.handoff.controller.record.RuntimeConstraints;
 import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.OperatorCommand;
+import dev.handoff.events.Schedule;
 import dev.handoff.events.spec.GroupSpec;
 import java.time.Duration;
 import java.time.Instant;
@@ -34,7 +35,7 @@ public final class FailedSwitchovers {
    * How long a group stays pinned after a failed dry run. A dry run does not affect clients, so
    * this is just under a minute, which lets every scheduled evaluation retry it.
    */
-  private static final Duration DRY_RUN_RETRY_DELAY = Duration.ofSeconds(50);
+  private static final Duration DRY_RUN_RETRY_DELAY = Schedule.UNTIL_NEXT_RUN;
 
   private FailedSwitchovers() {}
 

@@ -7,6 +7,7 @@ import dev.handoff.controller.record.RuntimeConstraint;
 import dev.handoff.controller.record.RuntimeConstraint.Kind;
 import dev.handoff.controller.record.RuntimeConstraints;
 import dev.handoff.events.Cause;
+import dev.handoff.events.Schedule;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
@@ -30,7 +31,7 @@ public record RefusedNodes(Step step, ClusterRecord record) {
    * How long one node is tried before the next if the cloud refuses all nodes. This is just under a
    * minute, so that each scheduled evaluation tries another node.
    */
-  private static final Duration TIME_PER_NODE = Duration.ofSeconds(50);
+  private static final Duration TIME_PER_NODE = Schedule.UNTIL_NEXT_RUN;
 
   /**
    * Returns a group's step and the record, with the refusal of the target node recorded, renewed or

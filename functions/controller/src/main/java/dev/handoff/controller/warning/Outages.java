@@ -7,17 +7,18 @@ import dev.handoff.controller.liveness.ClusterLiveness;
 import dev.handoff.controller.liveness.LivenessVerdict;
 import dev.handoff.controller.record.Assignment;
 import dev.handoff.controller.record.ClusterRecord;
-import dev.handoff.controller.record.EvaluationGap;
 import dev.handoff.controller.record.OutsideResult;
 import dev.handoff.controller.record.Page;
 import dev.handoff.controller.record.Phase;
 import dev.handoff.controller.record.RequiredResources;
 import dev.handoff.controller.record.TakeoverReadiness;
+import dev.handoff.controller.serving.HandoverStep;
 import dev.handoff.controller.serving.ServiceStatus;
 import dev.handoff.controller.serving.Serving;
 import dev.handoff.events.Beat;
 import dev.handoff.events.Hold;
 import dev.handoff.events.ResourceReport;
+import dev.handoff.events.Schedule;
 import dev.handoff.events.Warning;
 import dev.handoff.events.WarningKind;
 import dev.handoff.events.spec.BeatSpec;
@@ -147,7 +148,7 @@ public record Outages(ClusterRecord record, Serving serving, ClusterLiveness liv
   Duration failureDetectionTime(String groupName) {
     String owner = record.group(groupName).owner();
     if (owner != null && serving.isHeartbeatOverdue(owner)) {
-      return EvaluationGap.TWO_SCHEDULED_RUNS;
+      return Schedule.TWO_RUNS;
     }
     BeatSpec beat = record.spec().beat();
     Stream<Duration> monitors =
@@ -177,9 +178,7 @@ public record Outages(ClusterRecord record, Serving serving, ClusterLiveness liv
                 node.getValue().heartbeatIfReachable().isPresent()
                     && !serving.isHeartbeatOverdue(node.getKey()));
     BeatSpec beat = record.spec().beat();
-    return hasRecentBeat
-        ? beat.timeout().plus(beat.quietDelay())
-        : EvaluationGap.TWO_SCHEDULED_RUNS;
+    return hasRecentBeat ? beat.timeout().plus(beat.quietDelay()) : Schedule.TWO_RUNS;
   }
 
   private Stream<Service> requiredServices(String groupName) {
@@ -272,16 +271,12 @@ public record Outages(ClusterRecord record, Serving serving, ClusterLiveness liv
    * includes this text, because the person on call may receive no other alert.
    */
   private static List<String> describeWaitReasons(Assignment assignment) {
-    List<String> holders = assignment.otherHolders();
     return switch (assignment.phase()) {
       case Phase.Stopped stopped -> stopped.reasons();
       case Phase.PartiallyActive partial -> partial.reasons();
-      case Phase.Waiting waiting -> List.of("it starts after " + waiting.first());
-      case Phase.Releasing _, Phase.Moving _ when !holders.isEmpty() ->
-          List.of("it waits until " + String.join(", ", holders) + " has stopped it");
-      case Phase.Moving _ ->
-          List.of("the cloud has not confirmed the move to " + assignment.destination());
-      case Phase.Releasing _, Phase.Starting _, Phase.Settled _ -> List.of();
+      // The group's status already names the service that has yet to start.
+      case Phase.Starting _ -> List.of();
+      case Phase _ -> HandoverStep.describe(assignment).stream().toList();
     };
   }
 

@@ -6,6 +6,7 @@ import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.Downtime;
 import dev.handoff.events.Incident;
 import dev.handoff.events.IncidentSubject;
+import dev.handoff.events.Schedule;
 import dev.handoff.events.Severity;
 import dev.handoff.events.Warning;
 import dev.handoff.events.WarningKind;
@@ -29,7 +30,7 @@ import org.jspecify.annotations.Nullable;
 public final class Pages {
 
   /** How long a problem must be known to be absent before its page is resolved. */
-  static final Duration MIN_RECOVERY_TIME = Duration.ofSeconds(50);
+  static final Duration MIN_RECOVERY_TIME = Schedule.UNTIL_NEXT_RUN;
 
   /**
    * How much longer a page stays open if it was sent within {@link Incident#RECURRENCE_WINDOW} of

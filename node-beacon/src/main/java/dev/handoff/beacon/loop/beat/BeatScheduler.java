@@ -2,6 +2,7 @@ package dev.handoff.beacon.loop.beat;
 
 import dev.handoff.beacon.loop.time.Nanos;
 import dev.handoff.events.Reminders;
+import dev.handoff.events.Schedule;
 import dev.handoff.events.spec.BeatSpec;
 import dev.handoff.events.spec.SelfFencing;
 import java.time.Duration;
@@ -57,7 +58,7 @@ public final class BeatScheduler {
    * How long heartbeats report that earlier ones have failed. It covers a scheduled run of the
    * controller, in case the run that the first of them invokes fails.
    */
-  private static final Duration GAP_REPORT_TIME = Duration.ofSeconds(90);
+  private static final Duration GAP_REPORT_TIME = Schedule.ONE_RUN;
 
   /** The send time and the content of a heartbeat. */
   record SentBeat(long atNanos, UrgentContent content) {}

@@ -1,9 +1,10 @@
-package dev.handoff.ui.text;
+package dev.handoff.events.text;
 
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -46,7 +47,7 @@ public record SuggestedCommands(Map<String, String> options) {
    * Matches a suggested command up to its last argument. A command with a quoted value does not
    * match, because only one that has its options already contains such a value.
    */
-  static final Pattern COMMAND =
+  public static final Pattern COMMAND =
       Pattern.compile(
           "(?<![\\w./-])handoff (?:%s)\\b(?:%s)*+(?! ')"
               .formatted(String.join("|", SUBCOMMANDS), ARGUMENT));
@@ -69,14 +70,12 @@ public record SuggestedCommands(Map<String, String> options) {
   }
 
   /**
-   * Returns the lines of a note that names the options, or no lines if there are none. It is for a
-   * live screen, which has no room to add them to each command.
-   *
-   * @param columns the width at which the note is wrapped
+   * Returns a note that names the options, or empty if there are none. It is for a live screen,
+   * which has no room to add them to each command.
    */
-  public List<String> formatNote(int columns) {
+  public Optional<String> formatNote() {
     String note = "note: the suggested commands also need" + formatOptionsMissingIn("");
-    return options.isEmpty() ? List.of() : LineWrapper.wrap("", "  ", note, columns);
+    return options.isEmpty() ? Optional.empty() : Optional.of(note);
   }
 
   private String formatOptionsMissingIn(String command) {
