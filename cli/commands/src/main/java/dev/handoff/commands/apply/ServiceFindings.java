@@ -3,7 +3,7 @@ package dev.handoff.commands.apply;
 import dev.handoff.controller.adoption.FirstStart;
 import dev.handoff.controller.eligibility.Eligibility;
 import dev.handoff.controller.record.ClusterRecord;
-import dev.handoff.controller.warning.Conditions;
+import dev.handoff.controller.warning.ProbeConditions;
 import dev.handoff.events.ResourceReport.State;
 import dev.handoff.events.Warning;
 import dev.handoff.events.WarningKind;
@@ -88,7 +88,7 @@ final class ServiceFindings {
   }
 
   private void classifyProbe(Probe probe, NodeView node) {
-    if (!Conditions.expectsProbeValue(record, probe, node.name())) {
+    if (!ProbeConditions.expectsProbeValue(record, probe, node.name())) {
       return;
     }
     Optional<Warning> warning =

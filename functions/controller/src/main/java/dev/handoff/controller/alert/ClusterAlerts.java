@@ -173,7 +173,7 @@ final class ClusterAlerts {
     return AlertContent.of(
             Severity.WARNING,
             "nothing fails over any more; the cluster was destroyed",
-            "%s has run 'handoff destroy': %s."
+            "%s has destroyed the cluster: %s."
                 .formatted(
                     event.by() == null ? "An operator" : event.by(),
                     event.deletionPolicy().describe()))

@@ -13,9 +13,6 @@ import dev.handoff.events.Warning;
 import dev.handoff.events.WarningKind;
 import dev.handoff.events.spec.GroupSpec;
 import java.time.Instant;
-import java.util.List;
-import java.util.Optional;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Finds the groups that are served, but that no other node could take over. */
@@ -24,6 +21,7 @@ final class FailoverWarnings {
   private final ClusterRecord record;
   private final ClusterLiveness liveness;
   private final Instant now;
+  private final Findings findings;
 
   /**
    * The placement preview. It is null until first use, because creating it runs the placement
@@ -31,27 +29,26 @@ final class FailoverWarnings {
    */
   private @Nullable PlacementPreview preview;
 
-  FailoverWarnings(ClusterRecord record, ClusterLiveness liveness, Instant now) {
+  FailoverWarnings(ClusterRecord record, ClusterLiveness liveness, Instant now, Findings findings) {
+    this.findings = findings;
     this.record = record;
     this.liveness = liveness;
     this.now = now;
   }
 
-  /**
-   * Returns the {@code cannot-fail-over} and {@code drain-blocked} conditions that are true now,
-   * regardless of how long they have lasted.
-   */
-  List<Warning> findConditions() {
-    return record.spec().groups().stream()
-        .filter(group -> group.managed() && !record.spec().stopsAll())
-        .filter(group -> !RequiredResources.isPartlyStoppedBySpec(group))
-        .flatMap(group ->
-            Stream.concat(
-                findCannotFailOverWarning(group).stream(), findDrainBlockedWarning(group).stream()))
-        .toList();
+  /** Checks each group for {@code cannot-fail-over} and {@code drain-blocked}. */
+  void check() {
+    for (GroupSpec group : record.spec().groups()) {
+      if (group.managed()
+          && !record.spec().stopsAll()
+          && !RequiredResources.isPartlyStoppedBySpec(group)) {
+        checkFailover(group);
+        checkDrain(group);
+      }
+    }
   }
 
-  private Optional<Warning> findCannotFailOverWarning(GroupSpec group) {
+  private void checkFailover(GroupSpec group) {
     Assignment assignment = record.group(group.name());
     // Neither raise nor clear this warning during maintenance, or while the group is not running
     // normally. Otherwise a failure of the last working node would send an all-clear.
@@ -59,29 +56,24 @@ final class FailoverWarnings {
         || record.maintenance()
         || ActiveWarning.findRaised(record, WarningKind.FAILS_EVERYWHERE, group.name()).isPresent()
         || !liveness.isAlive(assignment.owner())) {
-      return ActiveWarning.findRaised(record, WarningKind.CANNOT_FAIL_OVER, group.name())
-          .map(ActiveWarning::warning);
+      findings.addNotKnown(WarningKind.CANNOT_FAIL_OVER, group);
+      return;
     }
     // No heartbeat counts as overdue, because this evaluation has just judged each node's liveness.
     // An obstacle in the cloud has its own warning, which names the fix.
-    return new Takeovers(record, getOrCreatePreview(), _ -> false).assessBackup(group)
-            != Takeover.Backup.INELIGIBLE
-        ? Optional.empty()
-        : Optional.of(
-            Warning.of(
-                WarningKind.CANNOT_FAIL_OVER,
-                group.name(),
-                null,
-                null,
-                describeWhyNoNodeCanTakeOver(group)));
+    if (new Takeovers(record, getOrCreatePreview(), _ -> false).assessBackup(group)
+        == Takeover.Backup.INELIGIBLE) {
+      String why = describeWhyNoNodeCanTakeOver(group);
+      findings.addPresent(Warning.of(WarningKind.CANNOT_FAIL_OVER, group.name(), null, null, why));
+    }
   }
 
   /**
-   * Returns {@code drain-blocked} if the cloud is about to terminate the group's owner and no
-   * handover has started. Once raised, the warning stays open during the handover, until another
-   * node serves the group.
+   * Adds {@code drain-blocked} if the cloud is about to terminate the group's owner and no handover
+   * has started. Once raised, the warning stays open during the handover, until another node serves
+   * the group.
    */
-  private Optional<Warning> findDrainBlockedWarning(GroupSpec group) {
+  private void checkDrain(GroupSpec group) {
     Assignment assignment = record.group(group.name());
     String owner = assignment.owner();
     boolean staysOnOwner = owner != null && assignment.phase().handoverUnderWay() == null;
@@ -90,13 +82,12 @@ final class FailoverWarnings {
       String why = record.maintenance() ? "maintenance is on" : describeWhyNoNodeCanTakeOver(group);
       String detail =
           notice.describe("it") + (why.isEmpty() ? ", and there is no other node" : "; " + why);
-      return Optional.of(
+      findings.addPresent(
           Warning.of(WarningKind.DRAIN_BLOCKED, group.name(), null, owner, detail)
               .withMild(canWaitForReplacement(owner)));
+    } else if (!staysOnOwner || !liveness.isAlive(owner)) {
+      findings.addNotKnown(WarningKind.DRAIN_BLOCKED, group);
     }
-    return ActiveWarning.findRaised(record, WarningKind.DRAIN_BLOCKED, group.name())
-        .map(ActiveWarning::warning)
-        .filter(_ -> !staysOnOwner || !liveness.isAlive(owner));
   }
 
   /**

@@ -4,7 +4,6 @@ import dev.handoff.controller.decision.Decision;
 import dev.handoff.controller.decision.Snapshot;
 import dev.handoff.controller.handover.Step;
 import dev.handoff.controller.liveness.ClusterLiveness;
-import dev.handoff.controller.liveness.LivenessVerdict;
 import dev.handoff.controller.record.ActiveWarning;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.controller.serving.Serving;
@@ -13,7 +12,6 @@ import dev.handoff.events.Hold;
 import dev.handoff.events.Incident;
 import dev.handoff.events.IncidentSubject;
 import dev.handoff.events.Warning;
-import dev.handoff.events.WarningDefinition.Trait;
 import dev.handoff.events.WarningKind;
 import java.time.Duration;
 import java.time.Instant;
@@ -24,7 +22,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Raises a warning when its condition has lasted for the warning's delay, repeats the warning
@@ -90,18 +87,23 @@ public final class Warnings {
     ClusterLiveness liveness = decision.liveness();
     Serving serving = new Serving(record, snapshot.evidence().readings(), snapshot.places(), now);
     Outages outages = new Outages(record, serving, liveness);
-    List<Warning> conditions = new ArrayList<>(outages.findConditions());
+    Findings findings = new Findings();
+    outages.findConditions().forEach(findings::addPresent);
     if (record.hold() == null) {
-      conditions.addAll(Conditions.findCurrent(record, liveness, snapshot.places(), now));
-    } else if (record.hold() instanceof Hold.AllUnreachable) {
-      conditions.add(Warning.of(WarningKind.ALL_UNREACHABLE, null, null, null, ""));
+      new Conditions(record, liveness, now, findings).check(snapshot.places());
+    } else {
+      findings.addNotChecked(active -> !isOutage(active.warning()));
     }
-    conditions.addAll(Flapping.findConditions(record, now));
+    if (record.hold() instanceof Hold.AllUnreachable) {
+      findings.addPresent(Warning.of(WarningKind.ALL_UNREACHABLE, null, null, null, ""));
+    }
+    Flapping.findConditions(record, now).forEach(findings::addPresent);
+
     var totals = new EpisodeTotals(snapshot.record(), record, now);
     for (Warning expired : totals.removeExpired()) {
       record = Pages.clearWarning(record, expired, now);
     }
-    record = new Warnings(record, totals, liveness, now).applyConditions(conditions);
+    record = new Warnings(record, totals, liveness, now).applyFindings(findings);
     record = record.withAlerting(record.alerting().withEpisodes(totals.allEpisodes()));
     return Flapping.raiseWarnings(Pages.resolveRecovered(record, outages, now), now);
   }
@@ -117,13 +119,10 @@ public final class Warnings {
                 && warning.kind() == WarningKind.GROUP_DOWN);
   }
 
-  /**
-   * Returns the record with its warnings raised, kept or cleared according to the conditions that
-   * are true now.
-   */
-  private ClusterRecord applyConditions(List<Warning> conditions) {
+  /** Returns the record with its warnings raised, kept or cleared according to the findings. */
+  private ClusterRecord applyFindings(Findings findings) {
     Map<IncidentSubject, Warning> current = new LinkedHashMap<>();
-    conditions.forEach(warning -> current.put(warning.key(), warning));
+    findings.present().forEach(warning -> current.put(warning.key(), warning));
     if (current.isEmpty() && record.warnings().isEmpty()) {
       return record;
     }
@@ -141,7 +140,7 @@ public final class Warnings {
           && !isOutage(active.warning())) {
         continue;
       }
-      switch (decideChange(active, current.get(active.warning().key()), warningDelay)) {
+      switch (decideChange(active, findings, warningDelay)) {
         case Change.Keep _ -> kept.add(active);
         case Change.Raise(Warning warning) -> {
           next = Pages.raiseWarning(next, warning, Duration.between(active.since(), now), now);
@@ -166,26 +165,19 @@ public final class Warnings {
     return next.withWarnings(kept);
   }
 
-  /**
-   * Decides whether to keep, raise or end one tracked warning.
-   *
-   * @param condition the warning as this evaluation found it, or null if this evaluation did not
-   *     find the condition
-   */
-  private Change decideChange(
-      ActiveWarning active, @Nullable Warning condition, WarningDelay warningDelay) {
-    if (record.hold() != null && !isOutage(active.warning())) {
+  /** Decides whether to keep, raise or end one tracked warning. */
+  private Change decideChange(ActiveWarning active, Findings findings, WarningDelay warningDelay) {
+    if (findings.keepsOpen(active)) {
       return new Change.Keep();
     }
-    boolean occurredRecently =
-        active.occurrences().stream()
-            .anyMatch(at -> now.isBefore(at.plus(Incident.RECURRENCE_WINDOW)));
-    Warning warning = occurredRecently ? active.warning() : condition;
-    if (warning == null) {
-      String node = active.warning().node();
-      return node != null && staysOpenWithoutHeartbeat(liveness.verdictOf(node), active)
-          ? new Change.Keep()
-          : new Change.End(warningDelay.delayBeforeFirstAlert(active, active.warning()));
+    Warning warning;
+    if (active.occurrences().stream()
+        .anyMatch(at -> now.isBefore(at.plus(Incident.RECURRENCE_WINDOW)))) {
+      warning = active.warning();
+    } else if (findings.answerFor(active) instanceof Findings.Answer.Present(Warning current)) {
+      warning = current;
+    } else {
+      return new Change.End(warningDelay.delayBeforeFirstAlert(active, active.warning()));
     }
     if (warningDelay.isAlertDue(active, warning)) {
       return new Change.Raise(warning);
@@ -206,18 +198,6 @@ public final class Warnings {
   private static boolean isOutage(Warning warning) {
     return warning.kind() == WarningKind.GROUP_DOWN
         || warning.kind() == WarningKind.ALL_UNREACHABLE;
-  }
-
-  /**
-   * Returns whether a raised warning must stay open because its node sends no heartbeats. Without a
-   * heartbeat, the controller cannot know whether a condition that the node reported has ended.
-   */
-  private static boolean staysOpenWithoutHeartbeat(
-      @Nullable LivenessVerdict verdict, ActiveWarning active) {
-    return verdict != null
-        && verdict.heartbeatIfReachable().isEmpty()
-        && active.raised() != null
-        && active.warning().kind().hasTrait(Trait.STAYS_WHILE_UNREACHABLE);
   }
 
   /**

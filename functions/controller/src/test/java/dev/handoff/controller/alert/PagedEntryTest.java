@@ -117,6 +117,28 @@ class PagedEntryTest {
         .check(Path.of("src/main/java/dev/handoff/controller/alert/Runbook.java"), source);
   }
 
+  /** Otherwise a new wording of a message would silently take a step out of the email. */
+  @Test
+  void everyTextThatAStepDependsOnIsStillWritten() throws IOException {
+    StringBuilder sources = new StringBuilder();
+    for (String module : List.of("functions/controller", "events/model", "node-beacon")) {
+      try (Stream<Path> files = Files.walk(Path.of("../..", module, "src/main/java"))) {
+        for (Path file : files.filter(Files::isRegularFile).toList()) {
+          sources.append(file.endsWith("Runbook.java") ? "" : Files.readString(file));
+        }
+      }
+    }
+
+    assertEquals(
+        List.of(),
+        Pattern.compile("If the email says '([^']+)'")
+            .matcher(Runbook.STEPS)
+            .results()
+            .map(step -> step.group(1))
+            .filter(text -> sources.indexOf(text) < 0)
+            .toList());
+  }
+
   @Test
   void aLinkInAStepKeepsItsPageAndItsSection() {
     assertEquals(
