@@ -135,7 +135,7 @@ class PagedEntryTest {
             .matcher(Runbook.STEPS)
             .results()
             .map(step -> step.group(1))
-            .filter(text -> sources.indexOf(text) < 0)
+            .filter(text -> !isWritten(text, sources))
             .toList());
   }
 
@@ -157,6 +157,14 @@ class PagedEntryTest {
                 "`%s` · %s".formatted(Kebab.of(kind), Kebab.of(kind.definition().severity())))
             .filter(line -> !page.contains(line))
             .toList());
+  }
+
+  /** The last word of a text may begin an argument of a format, as in "The manual %s". */
+  private static boolean isWritten(String text, StringBuilder sources) {
+    int lastWord = text.lastIndexOf(' ') + 1;
+    return sources.indexOf(text) >= 0
+        || (sources.indexOf('"' + text.substring(0, lastWord) + "%s") >= 0
+            && sources.indexOf('"' + text.substring(lastWord) + ' ') >= 0);
   }
 
   /** Returns the warning, the steps and their commands, without Markdown. */
