@@ -103,6 +103,24 @@ class OnFailTest {
   }
 
   @Test
+  void stopsABlockedServiceOnceIfAnotherOrderArrivesDuringTheStop() {
+    Service web = process("web", List.of(), own(OnFail.BLOCK));
+    LoopHarness world = LoopHarness.active(Plans.of("1", web));
+    world.service("web").stopDelay = web.stopTimeout().minusMillis(100);
+    world.crash("web");
+    world.run(Duration.ofSeconds(3));
+
+    for (int epoch = 1; epoch <= 2; epoch++) {
+      world.order(epoch, Role.ACTIVE, Map.of("web", 1L));
+      world.run(Duration.ofSeconds(2));
+    }
+    world.run(Duration.ofSeconds(10));
+
+    assertEquals("start web, stop web, start web", world.steps());
+    assertEquals("ACTIVE 2", world.progress());
+  }
+
+  @Test
   void givesTheGroupUpWhenTheNodeShouldBeOnStandbyAfterAFailure() {
     LoopHarness world =
         LoopHarness.active(Plans.of("1", DB, process("web", List.of(), onFail(OnFail.STANDBY))));

@@ -248,7 +248,8 @@ public final class ServiceMachine {
    * block} from a service whose process has exited, the service is marked for a restart.
    */
   void forgiveFailures(long upTo) {
-    if (health.forgiveFailures(spec(), upTo)) {
+    // Every order repeats the value. A second stop could end after the next start, and undo it.
+    if (health.forgiveFailures(spec(), upTo) && !phase.isStoppingOrMustStop()) {
       phase = new Phase.Broken();
     }
   }
