@@ -16,6 +16,7 @@ import dev.handoff.controller.record.SelfFenced;
 import dev.handoff.events.Beat;
 import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.ClusterEvent.MemberChanged;
+import dev.handoff.events.GroupReport.Progress;
 import dev.handoff.events.Incident;
 import dev.handoff.events.IncidentSubject;
 import dev.handoff.events.KillReport;
@@ -211,14 +212,30 @@ public final class NodeStatusUpdate {
           events.add(new ClusterEvent.NodeUnreachable(name, silenceOf(nodeRecord, unreachable)));
         }
         Beat last = unreachable.beat();
-        yield last == null
-            ? nodeRecord
-                .withPresence(Presence.UNREACHABLE)
-                .withLastBeat(lastBeatForMalformedText(nodeRecord, unreachable.malformedText()))
-            : applyHeartbeatToNode(nodeRecord, last, Presence.UNREACHABLE);
+        NodeRecord next =
+            last == null
+                ? nodeRecord
+                    .withPresence(Presence.UNREACHABLE)
+                    .withLastBeat(lastBeatForMalformedText(nodeRecord, unreachable.malformedText()))
+                : applyHeartbeatToNode(nodeRecord, last, Presence.UNREACHABLE);
+        yield mayBeInMaintenanceUnreported(nodeRecord, last)
+            ? next.withFormerPlans(record.worstCasePlansOf(name).withoutSelfFencing())
+            : next;
       }
       case LivenessVerdict.NeverHeard _, LivenessVerdict.Unreadable _ -> nodeRecord;
     };
+  }
+
+  /**
+   * Returns whether an unreachable node may be in maintenance mode, where self-fencing stops
+   * nothing, although its last heartbeat does not say so. The node may have read the order just
+   * before it was cut off, or its heartbeat may have been overwritten.
+   */
+  private boolean mayBeInMaintenanceUnreported(NodeRecord nodeRecord, @Nullable Beat last) {
+    return record.maintenance()
+        && nodeRecord.presence() != Presence.UNREACHABLE
+        && (last == null
+            || last.groups().stream().noneMatch(it -> it.progress() == Progress.UNMANAGED));
   }
 
   /**
@@ -284,7 +301,10 @@ public final class NodeStatusUpdate {
             .withSelfFenced(selfFenced)
             .withDoubtedBeat(beatIdIfStillInDoubt(nodeRecord, beat));
     next = newBoot ? next.withReadinessOfNewBoot() : next;
-    if (PlanVersions.isCurrent(record, beat.planVersion())
+    boolean staysUnreachable =
+        presence == Presence.UNREACHABLE && nodeRecord.presence() == Presence.UNREACHABLE;
+    if (!staysUnreachable
+        && PlanVersions.isCurrent(record, beat.planVersion())
         && !beat.reportsUnknownService(record.spec())) {
       // Forget the node's previous plans, because the node has confirmed the current spec.
       next = next.withFormerPlans(null);

@@ -107,6 +107,11 @@ public record FormerPlans(BeatSpec beat, Duration stopTime, List<Risk> risks) {
     return new FormerPlans(beat, stopTime, combineRisksWith(List.of(Risk.UNKNOWN_PLAN)));
   }
 
+  /** Returns a copy for a node that may keep its groups running when it is cut off. */
+  public FormerPlans withoutSelfFencing() {
+    return new FormerPlans(beat, stopTime, combineRisksWith(List.of(Risk.NO_SELF_FENCING)));
+  }
+
   /** Returns a copy for a node that may run a service which the spec has dropped. */
   public FormerPlans withDroppedService() {
     return new FormerPlans(beat, stopTime, combineRisksWith(List.of(Risk.DROPPED_SERVICE)));
