@@ -114,6 +114,20 @@ class OnFailTest {
   }
 
   @Test
+  void stopOnABackupLeavesTheOwnersCopyServing() {
+    Service everywhere = Specs.service("httpd", Service.Runs.EVERYWHERE);
+    TestCluster cluster =
+        TestCluster.serving(Specs.twoNodes().resources(everywhere, Specs.EIP).spec());
+
+    cluster.node("node-b").fail("web", "httpd", OnFail.STOP);
+    cluster.advance(4);
+    cluster.schedule();
+
+    assertEquals("node-a", cluster.owner());
+    assertEquals(1, cluster.group().epoch());
+  }
+
+  @Test
   void stopEndsWithTheFailureTimeout() {
     TestCluster cluster = TestCluster.serving(httpdAlone(Duration.ofSeconds(30)).spec());
     cluster.node("node-a").fail("web", "httpd", OnFail.STOP);

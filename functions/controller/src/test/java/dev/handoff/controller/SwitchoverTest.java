@@ -125,6 +125,29 @@ class SwitchoverTest {
   }
 
   @Test
+  void noAddressFollowsAHandoverToANodeThatANewSpecForbidsForAService() {
+    Specs web = Specs.twoNodes().resources(Specs.EIP, Specs.service("httpd", Service.Runs.ACTIVE));
+    TestCluster cluster = TestCluster.serving(web.spec());
+    cluster.node("node-a").ignoresOrders(true);
+    cluster.apply(web.preferring("node-b", 1000).spec());
+    cluster.advance(2);
+    assertEquals("node-b", cluster.group().owner());
+    assertTrue(cluster.phase() instanceof Phase.Releasing, cluster.phase()::toString);
+
+    Specs forbidden =
+        web.preferring("node-b", 1000)
+            .constrained(new Constraint.OnNode("httpd", "node-a", Score.MINUS_INFINITY))
+            .constrained(new Constraint.OnNode("httpd", "node-b", Score.MINUS_INFINITY));
+    cluster.operate(OperatorCommand.Apply.ofSpec(forbidden.spec()).withAllAgreed());
+    cluster.node("node-a").ignoresOrders(false);
+    cluster.advance(4);
+
+    assertEquals(
+        List.of(),
+        cluster.addresses.calls().stream().filter(call -> call.node().equals("node-b")).toList());
+  }
+
+  @Test
   void aNodeWhoseDryRunIsDeniedIsPassedOver() {
     TestCluster cluster = TestCluster.serving(WEB.threeNodes().spec());
     cluster.addresses.deny("node-b");
