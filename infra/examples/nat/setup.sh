@@ -1,5 +1,6 @@
-#!/bin/sh -e
+#!/bin/sh
 # Run this on each node, as root, once the beacon is installed.
+set -e
 apt-get install -y nftables conntrack conntrackd
 # The arguments are the network to translate and both nodes'
 # private IPs.

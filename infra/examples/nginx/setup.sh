@@ -1,5 +1,6 @@
-#!/bin/sh -e
+#!/bin/sh
 # For new machines only. Run once on each node, as root, from this directory.
+set -e
 # Exit if a configuration file was added or edited, according to dpkg's
 # checksums.
 find -L /etc/nginx -type f 2>/dev/null | while read -r file; do

@@ -8,6 +8,8 @@ restapi:
   # Never use the floating address here. The members must be able to reach each other
   # regardless of which member is the primary.
   connect_address: OWN-ADDRESS:8008
+  # Requests that change the cluster need this login. Handoff's check only reads.
+  authentication: {username: patroni, password: CHANGE-THIS-PASSWORD}
 
 bootstrap:
   dcs:
@@ -17,6 +19,8 @@ bootstrap:
     retry_timeout: 5
     # If etcd is down, the primary keeps running as long as it can reach all other members.
     failsafe_mode: true
+    # A commit waits for the replica, and only a replica that has every commit is promoted.
+    synchronous_mode: true
     postgresql:
       use_pg_rewind: true
   initdb: [data-checksums]

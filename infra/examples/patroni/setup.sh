@@ -1,6 +1,11 @@
-#!/bin/sh -e
+#!/bin/sh
 # For new machines only. Run as root, from this directory, on both nodes and on a third machine that
 # only provides quorum for etcd.
+set -e
+if grep -q CHANGE-THIS patroni.yml; then
+  echo "Nothing was changed: replace the sample passwords in patroni.yml first." >&2
+  exit 2
+fi
 # Look for existing user tables. PostgreSQL numbers their files from 16384.
 tables=$(pg_lsclusters -h 2>/dev/null | while read -r _ _ _ _ _ data _; do
   find -L "$data/base" -type f -printf '%f\n'

@@ -1,5 +1,6 @@
-#!/bin/sh -e
+#!/bin/sh
 # For new machines only. Run once on each node, as root, from this directory.
+set -e
 # Exit if Postfix is already configured, holds mail or has sent mail.
 own='^(relayhost|relay_domains|smtp_bind_address|virtual_.*|.*transport_maps|home_mailbox) = .'
 if postconf -n 2>/dev/null | grep -E "$own|^mynetworks = (.* )?([^1[]|1[^2])" ||

@@ -1,6 +1,12 @@
-#!/bin/sh -e
+#!/bin/sh
 # For new machines only. Run as root on both nodes and on a third machine that only provides quorum
 # for Sentinel.
+set -e
+password=CHANGE-THIS-PASSWORD
+if echo "$password" | grep -q CHANGE-THIS; then
+  echo "Nothing was changed: replace the sample password in setup.sh first." >&2
+  exit 2
+fi
 refuse() {
   echo "Nothing was changed: $1. See 'If it runs already' in the recipe." >&2
   exit 2
@@ -23,7 +29,7 @@ if redis-cli info keyspace 2>/dev/null | grep -q '^db\|NOAUTH' ||
 fi
 
 apt-get install -y redis-server redis-sentinel
-first=10.0.1.10 voter=10.0.8.10 password=CHANGE-THIS-PASSWORD
+first=10.0.1.10 voter=10.0.8.10
 own=$(hostname -I | cut -d' ' -f1)
 systemctl stop redis-server redis-sentinel
 

@@ -2,6 +2,11 @@
 # For new machines only. Run as root, from this directory, on one node after the other.
 # The first run formats the disk if it is empty. The script never mounts it.
 set -e
+password=CHANGE-THIS-PASSWORD
+if echo "$password" | grep -q CHANGE-THIS; then
+  echo "Nothing was changed: replace the sample password in setup.sh first." >&2
+  exit 2
+fi
 disk=/dev/disk/by-id/nvme-Amazon_Elastic_Block_Store_vol0aaa
 unit=/etc/systemd/system/var-lib-postgresql.mount
 
@@ -23,7 +28,7 @@ version=$(ls /usr/lib/postgresql) # 17 on Debian 13, and 15 on Debian 12
 config=/etc/postgresql/$version/main
 
 systemctl start "postgresql@$version-main"
-echo "alter role postgres password 'CHANGE-THIS-PASSWORD'" | (cd / && runuser -u postgres -- psql -q)
+echo "alter role postgres password '$password'" | (cd / && runuser -u postgres -- psql -q)
 systemctl disable --now postgresql
 systemctl stop "postgresql@$version-main"
 

@@ -1,5 +1,10 @@
-#!/bin/sh -e
+#!/bin/sh
 # For new machines only. Run once on each node, as root, from this directory.
+set -e
+if grep -q CHANGE-THIS swanctl.conf; then
+  echo "Nothing was changed: replace the sample secret in swanctl.conf first." >&2
+  exit 2
+fi
 # Exit if a configuration file was added or edited, according to dpkg's checksums.
 find -L /etc/swanctl /etc/ipsec.conf /etc/strongswan.d/retransmit.conf -type f 2>/dev/null | while read -r file; do
   grep -q "$(md5sum <"$file" | cut -c -32)" /var/lib/dpkg/status && continue

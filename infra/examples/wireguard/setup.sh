@@ -1,6 +1,7 @@
-#!/bin/sh -e
+#!/bin/sh
 # For new machines only. Run once on each node, as root, from this
 # directory.
+set -e
 if [ -e /etc/wireguard/wg0.conf ]; then
   echo "/etc/wireguard/wg0.conf is yours. Nothing was changed: see 'If it runs already'." >&2
   exit 2

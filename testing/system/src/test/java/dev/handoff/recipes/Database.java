@@ -16,7 +16,10 @@ record Database(Kind kind, TestBed bed, VirtualMachine voter) {
     PATRONI(
         "patroni",
         "patronictl -c /etc/patroni/config.yml switchover --force --candidate NEXT | grep Successfully",
-        "curl -s 127.0.0.1:8008/primary | grep -q '\"state\": \"streaming\"'"),
+        """
+        curl -s 127.0.0.1:8008/primary | grep -q '"state": "streaming"'
+        curl -s 127.0.0.1:8008/cluster | grep -q '"role": "sync_standby"'
+        """),
     REDIS(
         "redis-server",
         "REDISCLI_AUTH=$(cat /etc/redis/password) redis-cli -e -p 26379 sentinel failover main",

@@ -37,7 +37,7 @@ final class PatroniTieTest extends RecipeCase {
       node.sh("systemctl stop etcd");
     }
     replica.sh(
-        "PGPASSWORD=CHANGE-THIS-PASSWORD psql -h 127.0.0.1 -U postgres -c 'select pg_promote()'");
+        "PGPASSWORD=password-of-the-bed psql -h 127.0.0.1 -U postgres -c 'select pg_promote()'");
     awaitLastingTie();
   }
 

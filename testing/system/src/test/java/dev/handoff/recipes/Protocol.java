@@ -15,9 +15,9 @@ enum Protocol {
   DNS("dig +notcp +short +tries=1 +timeout=1 @$0 db.internal | grep -qxF 10.0.8.10"),
   /** Commits a record to the write-ahead log, which a replica refuses. */
   SQL_WRITE(
-      "PGPASSWORD=CHANGE-THIS-PASSWORD exec timeout 1 /usr/lib/postgresql/*/bin/psql -Xq -h $0 -U postgres"
+      "PGPASSWORD=password-of-the-bed exec timeout 1 /usr/lib/postgresql/*/bin/psql -Xq -h $0 -U postgres"
           + " -c \"select pg_logical_emit_message(true, 'test', 'a write')\""),
-  REDIS_WRITE("REDISCLI_AUTH=CHANGE-THIS-PASSWORD exec timeout 1 redis-cli -e -h $0 incr writes"),
+  REDIS_WRITE("REDISCLI_AUTH=password-of-the-bed exec timeout 1 redis-cli -e -h $0 incr writes"),
   SMTP(
       "echo Subject: test | curl --noproxy '*' --silent --max-time 1 --upload-file -"
           + " --mail-from a@example.com --mail-rcpt b@example.org smtp://$0/client.example.com");

@@ -73,7 +73,7 @@ abstract class RecipeCase {
     String files = "find /etc /usr/local -type f -exec md5sum {} + | sort | md5sum";
     String before = node.sh(files);
 
-    Program.Result second = node.run("cd /root/recipe; sh -e setup.sh");
+    Program.Result second = node.run("cd /root/recipe; sh setup.sh");
 
     assertEquals(2, second.code(), second::output);
     assertEquals(before, node.sh(files));

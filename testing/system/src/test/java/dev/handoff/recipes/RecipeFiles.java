@@ -53,8 +53,9 @@ record RecipeFiles(Recipe recipe, Build build, String suite) {
     return specFile().resolveSibling(name);
   }
 
+  /** Returns a file with the password that the bed's clients use. */
   String read(String name) throws IOException {
-    return Files.readString(file(name));
+    return Files.readString(file(name)).replace("CHANGE-THIS-PASSWORD", "password-of-the-bed");
   }
 
   String specText() throws IOException {
@@ -96,13 +97,13 @@ record RecipeFiles(Recipe recipe, Build build, String suite) {
       throws IOException, InterruptedException {
     try (Stream<Path> files = Files.list(file("."))) {
       for (Path file : files.toList()) {
-        String text = Files.readString(file);
+        String text = read(file.getFileName().toString());
         for (var placeholder : placeholders.entrySet()) {
           text = text.replace(placeholder.getKey(), placeholder.getValue());
         }
         node.write("/root/recipe/" + file.getFileName(), text);
       }
     }
-    node.sh("cd /root/recipe; sh -e setup.sh");
+    node.sh("cd /root/recipe; sh setup.sh");
   }
 }

@@ -104,7 +104,7 @@ public final class RecipeTable implements Callable<Integer> {
   public Integer call() throws Exception {
     List<Row> rows = new ArrayList<>();
     PrintWriter out = command.commandLine().getOut();
-    out.println(Row.HEADING);
+    out.println(Row.heading(other != null));
     // Write each result at once, so that a later failure of the test bed does not lose it.
     for (Selection selection : selections) {
       List<Row> played = play(selection);

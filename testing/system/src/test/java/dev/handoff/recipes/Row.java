@@ -23,11 +23,14 @@ record Row(Recipe recipe, Event event, Map<Column, List<Outcome>> outcomes) {
     KEEPALIVED
   }
 
-  static final String HEADING =
-      """
-      | Recipe | Event | Gap | Failed requests | Download | Idle connection | Told after | Status and mails | Other build | keepalived |
-      | --- | --- | --- | --- | --- | --- | --- | --- | --- | --- |\
-      """;
+  /** Returns the table's first two lines. */
+  static String heading(boolean withOtherBuild) {
+    String titles =
+        "| Recipe | Event | Gap | Failed requests | Download | Idle connection | Told after"
+            + " | Status and mails | keepalived |"
+            + (withOtherBuild ? " Other build |" : "");
+    return titles + "\n" + titles.replaceAll("[^|]+", " --- ");
+  }
 
   Row(Recipe recipe, Event event) {
     this(recipe, event, new EnumMap<>(Column.class));
@@ -61,8 +64,8 @@ record Row(Recipe recipe, Event event, Map<Column, List<Outcome>> outcomes) {
             fates(Column.OWN, Outcome::idle),
             told(),
             agrees() ? "agree" : "**disagree**",
-            compared(Column.OTHER),
             compared(Column.KEEPALIVED))
+        + (of(Column.OTHER).isEmpty() ? "" : " | " + compared(Column.OTHER))
         + " |";
   }
 

@@ -45,7 +45,7 @@ final class RowWriter implements AutoCloseable {
 
   private Program.Result run(String sql, int timeoutSeconds) {
     String script =
-        "PGPASSWORD=CHANGE-THIS-PASSWORD exec timeout %d /usr/lib/postgresql/*/bin/psql -XqtA -h $0 -U postgres -c '%s'"
+        "PGPASSWORD=password-of-the-bed exec timeout %d /usr/lib/postgresql/*/bin/psql -XqtA -h $0 -U postgres -c '%s'"
             .formatted(timeoutSeconds, sql);
     return Program.of(toCommand.apply(script)).run();
   }

@@ -1,3 +1,4 @@
-#!/bin/sh -e
+#!/bin/sh
+set -e
 apt-get install -y python3
 cp server.py /usr/local/lib/
