@@ -3,6 +3,7 @@ package dev.handoff.importer.pacemaker;
 import dev.handoff.events.spec.Score;
 import dev.handoff.importer.draft.ImportedNames;
 import dev.handoff.importer.draft.ImportedNames.SpecName;
+import dev.handoff.importer.draft.ImportedProtection;
 import dev.handoff.importer.draft.Quoting;
 import dev.handoff.importer.draft.Remarks;
 import dev.handoff.importer.model.Configuration;
@@ -12,6 +13,7 @@ import dev.handoff.importer.model.ConfiguredConstraint.Location;
 import dev.handoff.importer.model.ConfiguredConstraint.Order;
 import dev.handoff.importer.model.ConfiguredConstraint.SetConstraint;
 import dev.handoff.importer.model.Entry;
+import dev.handoff.importer.model.Entry.Primitive;
 import dev.handoff.importer.model.MalformedConfigurationException;
 import dev.handoff.importer.model.Settings;
 import dev.handoff.importer.model.Settings.Setting;
@@ -197,6 +199,13 @@ final class Constraints {
             order.describe(),
             "as in Pacemaker, the optional order before it cancels it: remove that one");
       }
+      if (!optional && separatesServiceFromStorage(order)) {
+        remarks.reportForReview(
+            order.line(),
+            order.describe(),
+            "a node that shuts down or fences itself keeps an order only within a group, so it"
+                + " could take the storage from a running service: move both into one group");
+      }
       String extraYaml =
           (optional ? ", mandatory: false" : "")
               + (order.settings().booleanValue("symmetrical", true) ? "" : ", symmetrical: false");
@@ -208,6 +217,19 @@ final class Constraints {
                       Quoting.toYamlScalar(then.name()),
                       extraYaml));
     }
+  }
+
+  private boolean separatesServiceFromStorage(Order order) {
+    return exclusiveServicesOf(order.resourceIds().getLast())
+            .anyMatch(service -> ImportedProtection.isStorage(service.agent().type()))
+        && exclusiveServicesOf(order.resourceIds().getFirst()).findAny().isPresent();
+  }
+
+  /** Returns the services that only the owner runs in the resource's group. */
+  private Stream<Primitive> exclusiveServicesOf(String resourceId) {
+    return Stream.ofNullable(layout.findTopLevelEntry(resourceId))
+        .flatMap(Entry::primitives)
+        .filter(primitive -> layout.runsOnlyOnOwner(primitive, names));
   }
 
   private void reportConstraintWithinGroup(
