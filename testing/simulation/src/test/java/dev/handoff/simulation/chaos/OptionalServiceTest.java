@@ -8,7 +8,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import dev.handoff.controller.TestRecords;
 import dev.handoff.controller.evaluation.Operator;
 import dev.handoff.controller.selection.PlacementPreview;
+import dev.handoff.events.Cause;
 import dev.handoff.events.ClusterEvent;
+import dev.handoff.events.OperatorCommand;
 import dev.handoff.events.Warning;
 import dev.handoff.events.WarningKind;
 import dev.handoff.simulation.fault.FaultKind;
@@ -110,6 +112,21 @@ final class OptionalServiceTest extends ScriptedCluster {
     breakService("a", EXPORTER);
 
     assertEquals(List.of(), pages());
+  }
+
+  @Test
+  void itsRetryAfterACleanupIsNoOutage() {
+    start(ON_OWNER);
+    breakService("b", EXPORTER);
+    breakService("a", EXPORTER);
+
+    operate(new OperatorCommand.Cleanup("web", null));
+    pass(Duration.ofMinutes(2));
+
+    assertTrue(
+        events(ClusterEvent.HandoverBegun.class).stream()
+            .anyMatch(begun -> begun.cause() instanceof Cause.OptionalRetry));
+    assertEquals(List.of(), events(ClusterEvent.OutageEnded.class));
   }
 
   @Test
