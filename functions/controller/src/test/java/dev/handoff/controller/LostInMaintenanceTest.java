@@ -8,6 +8,7 @@ import dev.handoff.events.OperatorCommand;
 import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.SelfFencing;
 import java.time.Duration;
+import java.util.Objects;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -42,7 +43,7 @@ class LostInMaintenanceTest {
     cluster.schedule();
     cluster.advance(4);
 
-    assertTrue(cluster.node(cluster.owner()).isActive("web"));
+    assertTrue(cluster.node(Objects.requireNonNull(cluster.owner())).isActive("web"));
     assertNull(cluster.record().node("node-a").formerPlans());
   }
 }

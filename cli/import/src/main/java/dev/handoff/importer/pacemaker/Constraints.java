@@ -227,9 +227,10 @@ final class Constraints {
 
   /** Returns the services that only the owner runs in the resource's group. */
   private Stream<Primitive> exclusiveServicesOf(String resourceId) {
-    return Stream.ofNullable(layout.findTopLevelEntry(resourceId))
-        .flatMap(Entry::primitives)
-        .filter(primitive -> layout.runsOnlyOnOwner(primitive, names));
+    Entry group = layout.findTopLevelEntry(resourceId);
+    return group == null
+        ? Stream.empty()
+        : group.primitives().filter(primitive -> layout.runsOnlyOnOwner(primitive, names));
   }
 
   private void reportConstraintWithinGroup(
