@@ -237,6 +237,7 @@ final class NoMoveWithoutReason implements Invariant {
     JournalState.GroupState group = ledger.journal().group(begun.group());
     String owner = group.owner();
     if (owner == null
+        || ledger.spec().node(owner).isEmpty() // Its pool has terminated it.
         || !group.isServedBy(owner)
         || before == null
         || before.journal().hasFallenBack(begun.group())) {
