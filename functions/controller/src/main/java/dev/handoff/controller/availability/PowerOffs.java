@@ -63,7 +63,7 @@ public final class PowerOffs {
 
   private void applyResult(String node, Fenced result, Map<String, PowerOff> calls) {
     PowerOff known = calls.get(node);
-    // An evaluation keeps "off" until it ends, so that answer may be older than the node's boot.
+    // An evaluation keeps "off" until it commits, so that answer may be older than the node's boot.
     boolean isNewCall =
         known == null
             || (known.journaled()
