@@ -165,6 +165,7 @@ record GroupFacts(
       var age = new FaultAge(decided, group, liveness, now);
       since = owner.findStart().orElse(now);
       since = earlier(since, now.minus(age.of(storedOwner(), fault)));
+      since = earlier(since, owner.findUnconfirmedOutsideFailure().orElse(now));
     }
     if (handover != null) {
       since = earlier(since, isFailover ? startOfFault(handover) : handover.begun());

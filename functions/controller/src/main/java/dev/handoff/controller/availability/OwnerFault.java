@@ -109,6 +109,12 @@ record OwnerFault(
             : timeOf(recorded));
   }
 
+  /** Returns since when the owner had been failing its outside check, before another fault came. */
+  Optional<Instant> findUnconfirmedOutsideFailure() {
+    return Optional.ofNullable(assignment().owner())
+        .flatMap(owner -> stored.node(owner).readiness(group.name()).failingSince());
+  }
+
   /** Returns the time of a silent owner's last heartbeat, if no peer has been watching it. */
   Optional<Instant> findUnheardSince() {
     Beat beat = lastBeat();
