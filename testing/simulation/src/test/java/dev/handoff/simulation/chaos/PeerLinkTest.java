@@ -94,6 +94,21 @@ class PeerLinkTest extends ScriptedCluster {
     assertBetween(1_800, 3_000, millisUntil(() -> !"a".equals(record().group("web").owner())));
   }
 
+  @ParameterizedTest
+  @ValueSource(ints = {30, 32, 34, 36, 38})
+  void nodeThatBootsWhileTheControllerIsDownDoesNotBlameItsQuietPeers(int seconds) {
+    start(THREE_NODES);
+    Runnable boot = fault("c", FaultKind.NODE_LEAVE);
+    Runnable repair = disturbCloud(FaultKind.STORE_DOWN, 1);
+    boot.run();
+    pass(Duration.ofSeconds(seconds));
+
+    repair.run();
+    pass(Duration.ofMinutes(2));
+
+    assertEquals(List.of(), events(ClusterEvent.NodeUnreachable.class));
+  }
+
   @Test
   void restartOfTheBeaconMayTakeLongerThanTheLinkTimeout() {
     start(SPEC);
