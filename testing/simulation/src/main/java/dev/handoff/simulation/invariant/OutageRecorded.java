@@ -82,7 +82,7 @@ final class OutageRecorded implements Invariant {
       }
     } else if (truth.wasControllerClockWrongSince(outage.fromNanos() - WRONG_CLOCK_EFFECT_NANOS)) {
       violations.excuse(Excuse.MISDATED);
-    } else if (near.stream().anyMatch(OutageRecorded::hidesAnOutage)
+    } else if (near.stream().anyMatch(FaultKind::delaysAHandover)
         && excess <= TWO_SCHEDULED_RUNS_NANOS) {
       violations.excuse(Excuse.SHORT_GAP);
     } else if (near.contains(FaultKind.ADDRESS_STRAYS)
@@ -92,11 +92,6 @@ final class OutageRecorded implements Invariant {
     } else {
       violations.report(describe(outage, "counts as served", entries, near));
     }
-  }
-
-  /** A beacon that keeps restarting never counts the failed checks that {@code fall} asks for. */
-  private static boolean hidesAnOutage(FaultKind fault) {
-    return fault.delaysAHandover() || fault == FaultKind.BEACON_RESTARTS;
   }
 
   private static boolean isExact(Outage outage, List<Entry> entries, long tolerance) {
