@@ -1,5 +1,6 @@
 package dev.handoff.beacon.loop;
 
+import static java.util.Objects.requireNonNull;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import dev.handoff.beacon.Plans;
@@ -43,6 +44,34 @@ class FallTest {
     world.run(Duration.ofSeconds(5));
 
     assertEquals(1, world.report("web").failures());
+  }
+
+  @Test
+  void aBeaconThatKeepsCrashingStillCountsToThree() {
+    world.service("web").health = TaskResult.Failed.of("status 503");
+
+    for (int i = 0; i < 3; i++) {
+      assertEquals(0, world.report("web").failures());
+      restartBeaconForOneCheck();
+    }
+
+    assertEquals(1, world.report("web").failures());
+    assertEquals(1, requireNonNull(world.report("web").failingFor()).toSeconds());
+  }
+
+  @Test
+  void aPassedCheckEndsTheCountAcrossRestartsToo() {
+    for (int i = 0; i < 9; i++) {
+      world.service("web").health = i % 3 == 2 ? TaskResult.OK : TaskResult.Failed.of("status 503");
+      restartBeaconForOneCheck();
+    }
+
+    assertEquals(0, world.report("web").failures());
+  }
+
+  private void restartBeaconForOneCheck() {
+    world.restartBeacon();
+    world.run(Duration.ofMillis(700));
   }
 
   private void failFor(Duration time) {

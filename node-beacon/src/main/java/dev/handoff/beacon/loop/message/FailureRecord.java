@@ -26,6 +26,7 @@ import org.jspecify.annotations.Nullable;
  *     failures are not counted
  * @param entry the {@linkplain dev.handoff.events.Plan#entries ID} that the service got when it was
  *     last added to the spec, or null if no plan has provided one
+ * @param failedChecks the failed checks that are not a failure yet, or null if there are none
  */
 public record FailureRecord(
     long failures,
@@ -34,9 +35,11 @@ public record FailureRecord(
     long failuresAtHold,
     @Nullable String last,
     boolean neverPassed,
-    @Nullable String entry) {
+    @Nullable String entry,
+    @Nullable FailedChecks failedChecks) {
 
-  public static final FailureRecord NONE = new FailureRecord(0, 0, null, 0, null, false, null);
+  public static final FailureRecord NONE =
+      new FailureRecord(0, 0, null, 0, null, false, null, null);
 
   /** Returns the number of failures that were not failed starts. */
   public long otherFailures() {
@@ -51,7 +54,7 @@ public record FailureRecord(
   public FailureRecord withEntry(String newestEntry) {
     return newestEntry.equals(entry)
         ? this
-        : new FailureRecord(0, 0, null, 0, null, false, newestEntry);
+        : new FailureRecord(0, 0, null, 0, null, false, newestEntry, null);
   }
 
   /**
@@ -59,18 +62,25 @@ public record FailureRecord(
    * failure counter does not change.
    */
   public FailureRecord withNeverPassed(String detail) {
-    return new FailureRecord(failures, failedStarts, hold, failuresAtHold, detail, true, entry);
+    return new FailureRecord(
+        failures, failedStarts, hold, failuresAtHold, detail, true, entry, failedChecks);
   }
 
   /** Returns a copy that no longer marks the service as new and never working. */
   public FailureRecord withoutNeverPassed() {
-    return new FailureRecord(failures, failedStarts, hold, failuresAtHold, last, false, entry);
+    return new FailureRecord(
+        failures, failedStarts, hold, failuresAtHold, last, false, entry, failedChecks);
+  }
+
+  public FailureRecord withFailedChecks(@Nullable FailedChecks checks) {
+    return new FailureRecord(
+        failures, failedStarts, hold, failuresAtHold, last, neverPassed, entry, checks);
   }
 
   /** Returns a copy with one more failure, for a failure that leads to a restart. */
   public FailureRecord withFailure(String detail) {
     return new FailureRecord(
-        failures + 1, failedStarts, hold, failuresAtHold, detail, false, entry);
+        failures + 1, failedStarts, hold, failuresAtHold, detail, false, entry, failedChecks);
   }
 
   /**
@@ -78,7 +88,14 @@ public record FailureRecord(
    */
   public FailureRecord withFailedStart(long weight, String detail) {
     return new FailureRecord(
-        failures + weight, failedStarts + 1, hold, failuresAtHold, detail, false, entry);
+        failures + weight,
+        failedStarts + 1,
+        hold,
+        failuresAtHold,
+        detail,
+        false,
+        entry,
+        failedChecks);
   }
 
   /**
@@ -87,7 +104,7 @@ public record FailureRecord(
    */
   public FailureRecord withHold(OnFail onFail, String detail) {
     return new FailureRecord(
-        failures + 1, failedStarts, onFail, failures + 1, detail, false, entry);
+        failures + 1, failedStarts, onFail, failures + 1, detail, false, entry, failedChecks);
   }
 
   /**

@@ -1,5 +1,6 @@
 package dev.handoff.beacon.loop.service;
 
+import dev.handoff.beacon.loop.message.FailedChecks;
 import dev.handoff.beacon.loop.message.FailureRecord;
 import dev.handoff.beacon.loop.message.Outbox;
 import dev.handoff.beacon.loop.message.TaskResult;
@@ -47,8 +48,19 @@ final class Health {
   /** When the service last came up, or {@link Nanos#NEVER} if that is unknown. */
   private long startedAtNanos = Nanos.NEVER;
 
+  /** The failed checks that an earlier beacon process has saved, until the service is inspected. */
+  private @Nullable FailedChecks inheritedChecks;
+
   Health(FailureRecord record) {
     failures = new FailureTracker(record);
+    inheritedChecks = record.failedChecks();
+  }
+
+  /** Returns what the next beacon process must know about the service's failures. */
+  FailureRecord recordToSave() {
+    return failures
+        .record()
+        .withFailedChecks(inheritedChecks == null ? monitors.failedChecks() : inheritedChecks);
   }
 
   MonitorSet monitors() {
@@ -111,8 +123,11 @@ final class Health {
    * @param age how long ago the service was started, or null if that is unknown
    */
   void onFoundRunning(Service spec, @Nullable Duration age, long nowNanos) {
-    markHealthy();
     monitors.startMonitoring(spec.monitors(), nowNanos);
+    if (inheritedChecks != null) {
+      monitors.resume(inheritedChecks);
+    }
+    markHealthy();
     if (age != null && age.compareTo(spec.startTimeout()) < 0) {
       recordStart(nowNanos - age.toNanos());
       monitors.allowWarmUpUntil(Nanos.after(nowNanos, spec.startTimeout().minus(age)));
@@ -161,6 +176,7 @@ final class Health {
   void markHealthy() {
     failures.markHealthy();
     exitDetail = null;
+    inheritedChecks = null;
   }
 
   void recordFailedStart(String detail, long nowNanos, Outbox out) {

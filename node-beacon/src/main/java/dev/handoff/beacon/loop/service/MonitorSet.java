@@ -1,6 +1,7 @@
 package dev.handoff.beacon.loop.service;
 
 import dev.handoff.beacon.loop.message.Action;
+import dev.handoff.beacon.loop.message.FailedChecks;
 import dev.handoff.beacon.loop.message.MonitorTarget;
 import dev.handoff.beacon.loop.message.Outbox;
 import dev.handoff.beacon.loop.message.TaskResult;
@@ -114,7 +115,8 @@ public final class MonitorSet {
    */
   void allowWarmUpUntil(long endNanos) {
     warmUpEndNanos = endNanos;
-    monitorStates.forEach(state -> state.awaitsFirstPass = true);
+    // A monitor whose failures already count has left the warm-up behind.
+    monitorStates.forEach(state -> state.awaitsFirstPass = state.consecutiveFailures == 0);
   }
 
   /** Returns whether a service that was found running may still be starting. */
@@ -378,6 +380,26 @@ public final class MonitorSet {
     return Duration.ofNanos(nowNanos - sinceNanos);
   }
 
+  /** Returns the failed checks of the first monitor that is between its retries, or null. */
+  @Nullable FailedChecks failedChecks() {
+    for (int i = 0; i < monitorStates.size(); i++) {
+      MonitorState state = monitorStates.get(i);
+      if (state.hasRetriesLeft()) {
+        return new FailedChecks(i, state.consecutiveFailures, state.failingSinceNanos);
+      }
+    }
+    return null;
+  }
+
+  /** Goes on counting from the failed checks of an earlier beacon process. */
+  void resume(FailedChecks checks) {
+    if (checks.monitor() < monitorStates.size()) {
+      MonitorState state = monitorStates.get(checks.monitor());
+      state.consecutiveFailures = checks.count();
+      state.failingSinceNanos = checks.sinceNanos();
+    }
+  }
+
   /**
    * Returns whether the service is being restarted outside Handoff, and a monitor has not passed
    * since.
@@ -438,10 +460,7 @@ public final class MonitorSet {
     Monitor.Retry retry = state.monitor.retry();
     boolean wasReportedDown = state.reportedDown;
     state.reportedDown &= state.rerunRequested;
-    if (retry != null
-        && !wasReportedDown
-        && state.consecutiveFailures > 0
-        && state.consecutiveFailures < retry.fall()) {
+    if (retry != null && !wasReportedDown && state.hasRetriesLeft()) {
       state.rerunRequested = false;
       state.nextRunNanos = Nanos.after(state.lastRunStartNanos, retry.interval());
       return null;
@@ -566,6 +585,12 @@ public final class MonitorSet {
     MonitorState(Monitor monitor, long firstRunNanos) {
       this.monitor = monitor;
       this.nextRunNanos = firstRunNanos;
+    }
+
+    /** Returns whether the latest runs have failed, but fewer of them than {@code fall}. */
+    boolean hasRetriesLeft() {
+      Monitor.Retry retry = monitor.retry();
+      return retry != null && consecutiveFailures > 0 && consecutiveFailures < retry.fall();
     }
 
     /** Returns whether the monitor's start delay is still running. */

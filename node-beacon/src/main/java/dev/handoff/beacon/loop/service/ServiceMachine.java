@@ -66,6 +66,10 @@ public final class ServiceMachine {
     return health.failures();
   }
 
+  FailureRecord recordToSave() {
+    return health.recordToSave();
+  }
+
   /**
    * Applies a new plan's settings to this service. If the service stays unmanaged, it is inspected
    * again, so that the controller learns whether it is running before maintenance ends.

@@ -235,7 +235,7 @@ public final class ServiceRegistry {
   public void saveFailureCounts(Outbox out) {
     boolean changed = false;
     for (ServiceMachine machine : allServices) {
-      FailureRecord record = machine.failures().record();
+      FailureRecord record = machine.recordToSave();
       FailureRecord before = failureRecords.getOrDefault(serviceName(machine), FailureRecord.NONE);
       if (!record.equals(before)) {
         failureRecords.put(serviceName(machine), record);

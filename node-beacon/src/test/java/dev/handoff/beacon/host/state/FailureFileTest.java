@@ -3,6 +3,7 @@ package dev.handoff.beacon.host.state;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
+import dev.handoff.beacon.loop.message.FailedChecks;
 import dev.handoff.beacon.loop.message.FailureRecord;
 import dev.handoff.events.spec.Monitor.OnFail;
 import java.nio.file.Files;
@@ -15,8 +16,10 @@ class FailureFileTest {
 
   private static final Map<String, FailureRecord> FAILURES =
       Map.of(
-          "web", new FailureRecord(3, 1, OnFail.STOP, 2, "status 500", false, null),
-          "db", new FailureRecord(1, 0, null, 0, null, false, null));
+          "web", new FailureRecord(3, 1, OnFail.STOP, 2, "status 500", false, null, null),
+          "db",
+              new FailureRecord(
+                  1, 0, null, 0, null, false, null, new FailedChecks(0, 2, 5_000_000_000L)));
 
   @TempDir Path root;
 

@@ -248,7 +248,8 @@ class StoredFormatsTest extends ScriptedCluster {
     try (StateDirectory state = StateDirectory.open(folder)) {
       Plan plan = Objects.requireNonNull(cloud.mailbox("c/a").plan());
       state.savePlan(plan);
-      var failures = new FailureRecord(2, 1, Monitor.OnFail.STOP, 2, "exited with 1", false, "1");
+      var failures =
+          new FailureRecord(2, 1, Monitor.OnFail.STOP, 2, "exited with 1", false, "1", null);
       new FailureFile(folder, BOOT).save(Map.of("httpd", failures));
       var lease =
           new SavedLease(4, 9, true, Map.of("web", 3L), Map.of("web", 2L), List.of("httpd"));
