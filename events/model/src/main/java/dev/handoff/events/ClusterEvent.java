@@ -143,7 +143,7 @@ public sealed interface ClusterEvent {
    * @param reason why the node was powered off, as a clause such as "it could not stop web"
    * @param terminated whether the node was a pool's member, which is terminated instead of stopped
    * @param unconfirmed whether the group stopped waiting before the cloud reported the instance as
-   *     off, so that the call may or may not have taken effect
+   *     off, so that a call may or may not have been made, and have taken effect
    */
   record NodePoweredOff(
       String node,
@@ -162,7 +162,7 @@ public sealed interface ClusterEvent {
     /** Describes what Handoff did, without the reason. */
     public String describeAction() {
       if (unconfirmed) {
-        return "Handoff asked the cloud to "
+        return "Handoff decided to "
             + (terminated ? "terminate " + node : "power " + node + " off");
       }
       return terminated ? "Handoff terminated " + node : "Handoff powered " + node + " off";

@@ -1,5 +1,6 @@
 package dev.handoff.controller.availability;
 
+import dev.handoff.controller.decision.Decision;
 import dev.handoff.controller.decision.Snapshot;
 import dev.handoff.controller.liveness.ClusterLiveness;
 import dev.handoff.controller.liveness.LivenessVerdict;
@@ -19,8 +20,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * Journals each power-off once, in the commit that releases the node's groups. This runs after the
- * calls, so that none of them waits for it.
+ * Journals each power-off once, in the commit that releases the node's groups. The record notes it
+ * before the first call, so that the entry is written even if the calling function dies.
  *
  * <p>The cloud usually confirms a power-off first. If the groups stop waiting before that, for
  * example because the node has finished its stop after all, the entry says that it is unconfirmed.
@@ -46,6 +47,20 @@ public final class PowerOffs {
     return decided.isDestroyed() ? decided : new PowerOffs(snapshot, decided, liveness).update();
   }
 
+  /** Returns the decided record with a note of each power-off whose first call is now due. */
+  public static ClusterRecord noteBeforeCalls(
+      Snapshot snapshot, ClusterRecord decided, Decision decision) {
+    var powerOffs = new PowerOffs(snapshot, decided, decision.liveness());
+    Map<String, PowerOff> calls = new TreeMap<>(decided.alerting().powerOffs());
+    for (String node : decision.nodesToPowerOff()) {
+      PowerOff known = calls.get(node);
+      if (known == null || known.isDoneWith(decided.node(node))) {
+        powerOffs.describeCall(decided, node).ifPresent(call -> calls.put(node, call));
+      }
+    }
+    return decided.withAlerting(decided.alerting().withPowerOffs(calls));
+  }
+
   private ClusterRecord update() {
     Map<String, PowerOff> calls = new TreeMap<>(record.alerting().powerOffs());
     snapshot.fenceResults().forEach((node, result) -> applyResult(node, result, calls));
@@ -62,41 +77,40 @@ public final class PowerOffs {
   }
 
   private void applyResult(String node, Fenced result, Map<String, PowerOff> calls) {
+    ClusterRecord stored = snapshot.record();
     PowerOff known = calls.get(node);
     // An evaluation keeps "off" until it commits, so that answer may be older than the node's boot.
     boolean isNewCall =
         known == null
-            || (known.journaled()
-                && !known.isAboutLastBootOf(snapshot.record().node(node))
-                && (result instanceof Fenced.NotYet || isHolder(snapshot.record(), node)));
-    Optional<PowerOff> call = isNewCall ? describeCall(node) : Optional.ofNullable(known);
+            || (known.isDoneWith(stored.node(node))
+                && (result instanceof Fenced.NotYet || stored.awaitsReleaseBy(node)));
+    Optional<PowerOff> call = isNewCall ? describeCall(stored, node) : Optional.ofNullable(known);
     switch (result) {
       case Fenced.Off _ -> call.ifPresent(it -> calls.put(node, it.withConfirmation()));
       case Fenced.NotYet _ -> call.ifPresent(it -> calls.put(node, it));
-      case Fenced.Refused _ -> calls.computeIfPresent(node, (_, it) -> it.journaled() ? it : null);
-      case Fenced.Withdrawn _ -> {}
+      case Fenced.Refused _, Fenced.Withdrawn _ ->
+          calls.computeIfPresent(node, (_, it) -> it.journaled() ? it : null);
     }
   }
 
   /** Returns an unconfirmed call with the reason that the record and the heartbeat give for it. */
-  private Optional<PowerOff> describeCall(String node) {
-    ClusterRecord stored = snapshot.record();
-    Optional<NodeSpec> machine = stored.spec().node(node);
-    LastBeat last = stored.node(node).lastBeat();
+  private Optional<PowerOff> describeCall(ClusterRecord basis, String node) {
+    Optional<NodeSpec> machine = basis.spec().node(node);
+    LastBeat last = basis.node(node).lastBeat();
     // Prefer a group that the node has yet to release. Another evaluation may have released them.
-    return stored.spec().groups().stream()
+    return basis.spec().groups().stream()
         .max(
             Comparator.comparing(
-                    (GroupSpec it) -> stored.group(it.name()).otherHolders().contains(node))
+                    (GroupSpec it) -> basis.group(it.name()).otherHolders().contains(node))
                 .thenComparing(it -> hasFailedToStop(node, it))
-                .thenComparing(stored.spec()::needsFencing))
+                .thenComparing(basis.spec()::needsFencing))
         .map(group ->
             new NodePoweredOff(
                 node,
                 machine.map(NodeSpec::instance).orElse(null),
                 group.name(),
                 describeReason(node, group),
-                machine.map(NodeSpec::isPoolMember).orElse(!stored.spec().pools().isEmpty()),
+                machine.map(NodeSpec::isPoolMember).orElse(!basis.spec().pools().isEmpty()),
                 true))
         .map(
             event -> new PowerOff(event, snapshot.now(), last == null ? null : last.boot(), false));
@@ -125,16 +139,12 @@ public final class PowerOffs {
 
   /** Returns whether a group still waits for the node, so that the call will be repeated. */
   private boolean isAwaited(String node, PowerOff call) {
-    return isHolder(record, node)
+    return record.awaitsReleaseBy(node)
         && call.isAboutLastBootOf(record.node(node))
         && record.spec().fence() != Fencing.NONE
         && record.deletion() == null
         && record.hold() == null
         && !record.maintenance();
-  }
-
-  private static boolean isHolder(ClusterRecord record, String node) {
-    return record.groups().values().stream().anyMatch(it -> it.otherHolders().contains(node));
   }
 
   /** Returns whether the node has left the cluster, or sends heartbeats long after the call. */

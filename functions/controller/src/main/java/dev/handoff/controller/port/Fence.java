@@ -27,9 +27,7 @@ public interface Fence {
      */
     record NotYet(String detail) implements Fenced {}
 
-    /**
-     * No call was made, because the power-off was no longer needed. The caller must check again.
-     */
+    /** The power-off was called off before its first call. The caller must check again. */
     record Withdrawn() implements Fenced {}
 
     /** The cloud refused permanently. */

@@ -169,6 +169,11 @@ public record ClusterRecord(
         .filter(event -> !event.unconfirmed() || node(node).isKnownToBeGone());
   }
 
+  /** Returns whether the node may still be running a group that it no longer owns. */
+  public boolean awaitsReleaseBy(String node) {
+    return groups.values().stream().anyMatch(group -> group.otherHolders().contains(node));
+  }
+
   /** Returns whether the orders were issued by this incarnation of the record. */
   public boolean hasIssued(@Nullable Orders orders) {
     return orders != null && orders.stamp().incarnation().equals(incarnation);

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * journal, and so that the status can say why the node is off. No decision reads it.
  *
  * @param event what the journal says, or will say, about the call
- * @param at when the controller first had an answer to the call
+ * @param at when the controller decided on the call
  * @param boot the node's boot that the call is meant to end, or null if it is not known
  */
 public record PowerOff(
@@ -20,6 +20,11 @@ public record PowerOff(
   public boolean isAboutLastBootOf(NodeRecord node) {
     LastBeat last = node.lastBeat();
     return last == null || last.isMalformed() || last.boot().equals(boot);
+  }
+
+  /** Returns whether the call has its entry, and the node has booted again since. */
+  public boolean isDoneWith(NodeRecord node) {
+    return journaled && !isAboutLastBootOf(node);
   }
 
   public PowerOff withConfirmation() {
