@@ -16,6 +16,7 @@ import dev.handoff.controller.port.Time;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.controller.record.LastBeat;
 import dev.handoff.events.ClusterEvent;
+import dev.handoff.events.ClusterEvent.NodePoweredOff;
 import dev.handoff.events.Hold;
 import dev.handoff.events.spec.Address;
 import dev.handoff.events.spec.ClusterSpec;
@@ -23,6 +24,7 @@ import dev.handoff.events.spec.Fencing;
 import dev.handoff.events.spec.NodeSpec;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -87,11 +89,7 @@ class MeanwhileTest {
 
   @Test
   void nodeThatBeatsWhileTheEvaluationIsHeldUpIsNotPoweredOff() {
-    TestCluster fencing = TestCluster.serving(Specs.twoNodes().fence(Fencing.STOP).spec());
-    fencing.node("node-a").die();
-    fencing.advance(5);
-    fencing.node("node-b").reportMissed(fencing.node("node-a"), Duration.ofSeconds(5));
-    fencing.node("node-b").beat();
+    TestCluster fencing = fencedPairWhoseOwnerIsLost();
     Killing first = Killing.atFirst(fencing.ports, "Fence.powerOff", Killing.Moment.BEFORE);
     assertThrows(
         Killing.Killed.class,
@@ -113,11 +111,7 @@ class MeanwhileTest {
 
   @Test
   void functionThatWasPausedDuringItsLastReadPowersNothingOff() {
-    TestCluster fencing = TestCluster.serving(Specs.twoNodes().fence(Fencing.STOP).spec());
-    fencing.node("node-a").die();
-    fencing.advance(5);
-    fencing.node("node-b").reportMissed(fencing.node("node-a"), Duration.ofSeconds(5));
-    fencing.node("node-b").beat();
+    TestCluster fencing = fencedPairWhoseOwnerIsLost();
     Ports real = fencing.ports;
     AtomicBoolean pauses = new AtomicBoolean();
     Time paused =
@@ -144,17 +138,9 @@ class MeanwhileTest {
           pauses.set(true);
           return real.fence().powerOff(node, current);
         };
-    Ports ports =
-        Ports.withoutPools(
-            real.store(),
-            real.channel(),
-            real.addresses(),
-            real.journal(),
-            real.notifier(),
-            fence,
-            paused);
 
-    Outcome outcome = new Evaluation(ports).run(fencing.spec.cluster(), Trigger.BEAT);
+    Outcome outcome =
+        new Evaluation(with(fencing, fence, paused)).run(fencing.spec.cluster(), Trigger.BEAT);
 
     assertFalse(fencing.fence.isOff("node-a"));
     assertTrue(
@@ -163,11 +149,7 @@ class MeanwhileTest {
 
   @Test
   void powerOffWaitsWhileTheBeatCannotBeReadAgain() {
-    TestCluster fencing = TestCluster.serving(Specs.twoNodes().fence(Fencing.STOP).spec());
-    fencing.node("node-a").die();
-    fencing.advance(5);
-    fencing.node("node-b").reportMissed(fencing.node("node-a"), Duration.ofSeconds(5));
-    fencing.node("node-b").beat();
+    TestCluster fencing = fencedPairWhoseOwnerIsLost();
     Killing first = Killing.atFirst(fencing.ports, "Fence.powerOff", Killing.Moment.BEFORE);
     assertThrows(
         Killing.Killed.class,
@@ -185,6 +167,88 @@ class MeanwhileTest {
   }
 
   @Test
+  void nothingIsPoweredOffOnceMaintenanceHasBegun() {
+    TestCluster fencing = fencedPairWhoseOwnerIsLost();
+
+    evaluateWithPausedPowerOff(
+        fencing, () -> commit(fencing, it -> it.withMaintenance(true, null)));
+
+    assertFalse(fencing.fence.isOff("node-a"));
+  }
+
+  @Test
+  void nothingIsPoweredOffForARecordThatWasReplaced() {
+    TestCluster fencing = fencedPairWhoseOwnerIsLost();
+    ClusterRecord another = TestCluster.serving(fencing.spec).record();
+
+    evaluateWithPausedPowerOff(fencing, () -> commit(fencing, _ -> another));
+
+    assertFalse(fencing.fence.isOff("node-a"));
+  }
+
+  @Test
+  void aPowerOffGetsItsEntryAlthoughItsCallerDiesAndTheNodeReboots() {
+    TestCluster fencing = fencedPairWhoseOwnerIsLost();
+    fencing.fence.slow("node-a", 1);
+    Killing caller = Killing.atFirst(fencing.ports, "Fence.powerOff", Killing.Moment.AFTER);
+    assertThrows(
+        Killing.Killed.class,
+        () -> new Evaluation(caller.ports()).run(fencing.spec.cluster(), Trigger.BEAT));
+
+    fencing.node("node-a").reboot();
+    fencing.advance(5);
+
+    assertEquals(
+        List.of("Handoff decided to power node-a off"),
+        fencing.events(NodePoweredOff.class).stream().map(NodePoweredOff::describeAction).toList());
+  }
+
+  @Test
+  void aPowerOffThatIsWithdrawnBeforeItsFirstCallGetsNoEntry() {
+    TestCluster fencing = fencedPairWhoseOwnerIsLost();
+
+    evaluateWithPausedPowerOff(
+        fencing,
+        () -> {
+          fencing.node("node-a").reboot();
+          fencing.node("node-a").beat();
+        });
+    fencing.advance(5);
+
+    assertEquals("node-b", fencing.record().group("web").owner());
+    assertEquals(List.of(), fencing.events(NodePoweredOff.class));
+  }
+
+  @Test
+  void anEarlierPowerOffDoesNotReleaseANodeThatWasStartedAgain() {
+    TestCluster fencing = fencedPairWhoseOwnerIsLost();
+    List<String> calls = new ArrayList<>();
+    Fence fence =
+        (node, current) -> {
+          calls.add(node.name());
+          return fencing.fence.powerOff(node, current);
+        };
+    int movesBefore = fencing.addresses.calls().size();
+    Runnable afterTheFailover =
+        () -> {
+          if (fencing.addresses.calls().size() == movesBefore + 1) {
+            fencing.node("node-a").reboot();
+            fencing.advance(3);
+            fencing.operate(TestRecords.move("web", "node-a", null));
+            fencing.advance(4);
+            assertEquals("node-a", fencing.owner());
+            loseOwner(fencing);
+          }
+        };
+    Ports ports = with(fencing, fence, fencing.ports.time());
+
+    new Evaluation(ports.with(new InterferingAddresses(fencing, 10, afterTheFailover)))
+        .run(fencing.spec.cluster(), Trigger.SCHEDULE);
+
+    assertEquals(List.of("node-a", "node-a"), calls, () -> fencing.events().toString());
+  }
+
+  @Test
   void nodeWithABeatBetweenTwoEmptyReadsIsNotUnreachable() {
     NodeSpec node = testCluster.spec.node("node-b").orElseThrow();
     testCluster.channel.forget(testCluster.spec, node);
@@ -199,7 +263,8 @@ class MeanwhileTest {
                             .withLastBeat(
                                 LastBeat.of("another boot", 1, testCluster.clock.now())))));
 
-    new Evaluation(with(new Once(heard))).run(testCluster.spec.cluster(), Trigger.BEAT);
+    new Evaluation(with(testCluster, testCluster.fence, new Once(heard)))
+        .run(testCluster.spec.cluster(), Trigger.BEAT);
 
     List<ClusterEvent.NodeUnreachable> silences =
         testCluster.events(ClusterEvent.NodeUnreachable.class);
@@ -209,15 +274,44 @@ class MeanwhileTest {
         "a whole timeout has to pass since then: " + silences);
   }
 
-  private Ports with(Time time) {
-    Ports ports = testCluster.ports;
+  private static TestCluster fencedPairWhoseOwnerIsLost() {
+    TestCluster fencing = TestCluster.serving(Specs.twoNodes().fence(Fencing.STOP).spec());
+    loseOwner(fencing);
+    return fencing;
+  }
+
+  private static void loseOwner(TestCluster fencing) {
+    fencing.node("node-a").die();
+    fencing.advance(5);
+    fencing.node("node-b").reportMissed(fencing.node("node-a"), Duration.ofSeconds(5));
+    fencing.node("node-b").beat();
+  }
+
+  /** Runs an evaluation, and an action between its decision to fence and its first call. */
+  private static void evaluateWithPausedPowerOff(TestCluster cluster, Runnable meanwhile) {
+    Ports real = cluster.ports;
+    AtomicBoolean isFirst = new AtomicBoolean(true);
+    Fence fence =
+        (node, current) -> {
+          if (!isFirst.getAndSet(false)) {
+            return new Fence.Fenced.NotYet("scripted: only the first call is tested");
+          }
+          meanwhile.run();
+          return real.fence().powerOff(node, current);
+        };
+    new Evaluation(with(cluster, fence, real.time())).run(cluster.spec.cluster(), Trigger.BEAT);
+    assertFalse(isFirst.get(), "no power-off was due");
+  }
+
+  private static Ports with(TestCluster cluster, Fence fence, Time time) {
+    Ports ports = cluster.ports;
     return Ports.withoutPools(
         ports.store(),
         ports.channel(),
         ports.addresses(),
         ports.journal(),
         ports.notifier(),
-        ports.fence(),
+        fence,
         time);
   }
 
@@ -229,6 +323,10 @@ class MeanwhileTest {
   }
 
   private void commit(UnaryOperator<ClusterRecord> change) {
+    commit(testCluster, change);
+  }
+
+  private static void commit(TestCluster testCluster, UnaryOperator<ClusterRecord> change) {
     String cluster = testCluster.spec.cluster();
     Reading.Found found = (Reading.Found) testCluster.store.read(cluster);
     testCluster.store.commit(cluster, found.version(), change.apply(found.record()));

@@ -24,6 +24,7 @@ import dev.handoff.events.spec.OutsideCheck;
 import dev.handoff.events.spec.OutsideCheck.OnFail;
 import dev.handoff.events.spec.Service;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -110,6 +111,25 @@ class OutsideCheckTest {
     assertEquals(
         "not served: its outside-check fails: node-a reports that it runs, but node-b finds: no answer",
         judgement(cluster));
+  }
+
+  @Test
+  void anOutageBeginsWithTheFailingCheckAlthoughAnotherFaultConfirmsIt() {
+    TestCluster cluster = cluster(OnFail.ALERT);
+    finds(cluster, true);
+    cluster.node("node-b").findsOutside(failure(cluster, 1));
+    cluster.advance(1);
+    cluster.evaluate();
+    Instant firstFailure = cluster.clock.now();
+    cluster.advance(2);
+
+    cluster.node("node-a").leave();
+    cluster.evaluate();
+    cluster.advance(5);
+    finds(cluster, true);
+
+    Instant since = cluster.events(ClusterEvent.OutageEnded.class).getLast().since();
+    assertFalse(since.isAfter(firstFailure), since + " is after " + firstFailure);
   }
 
   @Test

@@ -132,6 +132,21 @@ class ForbiddenNodeTest extends ScriptedCluster {
 
   @ParameterizedTest
   @EnumSource
+  void anOwnerThatWasForbiddenLaterGetsNoAddressAfterItsReboot(BanSpelling spelling) {
+    ClusterSpec spec = bootForbidding(spelling, "b", "c");
+    apply(spec);
+    pass(Duration.ofMinutes(2));
+    apply(spelling.forbid(spec, spec.groups().getFirst(), List.of(spec.node("a").orElseThrow())));
+    pass(Duration.ofMinutes(2));
+
+    begin("a", FaultKind.NODE_REBOOT);
+    pass(Duration.ofMinutes(2));
+
+    assertNull(record().group("web").owner());
+  }
+
+  @ParameterizedTest
+  @EnumSource
   void aNewGroupThatIsAllowedNowherePages(BanSpelling spelling) {
     apply(bootForbidding(spelling, "a", "b", "c"));
     pass(Duration.ofMinutes(3));
