@@ -123,11 +123,7 @@ class ForbiddenNodeTest extends ScriptedCluster {
     begin("a", FaultKind.NODE_CRASH);
     pass(Duration.ofMinutes(2));
 
-    assertEquals(
-        List.of("a"),
-        events(ClusterEvent.HandoverBegun.class).stream()
-            .flatMap(begun -> Stream.ofNullable(begun.to()))
-            .toList());
+    assertEquals(List.of("a"), targetsOfHandovers());
   }
 
   @ParameterizedTest
@@ -142,7 +138,7 @@ class ForbiddenNodeTest extends ScriptedCluster {
     begin("a", FaultKind.NODE_REBOOT);
     pass(Duration.ofMinutes(2));
 
-    assertNull(record().group("web").owner());
+    assertEquals(List.of("a"), targetsOfHandovers());
   }
 
   @ParameterizedTest
@@ -153,6 +149,12 @@ class ForbiddenNodeTest extends ScriptedCluster {
 
     assertEquals(
         List.of(WarningKind.GROUP_DOWN), criticalWarnings().stream().map(Warning::kind).toList());
+  }
+
+  private List<String> targetsOfHandovers() {
+    return events(ClusterEvent.HandoverBegun.class).stream()
+        .flatMap(begun -> Stream.ofNullable(begun.to()))
+        .toList();
   }
 
   private ClusterSpec bootForbidding(BanSpelling spelling, String... nodes) {
