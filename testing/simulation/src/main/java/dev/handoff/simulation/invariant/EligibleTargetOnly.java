@@ -9,6 +9,7 @@ import dev.handoff.events.ResourceReport;
 import dev.handoff.events.link.LinkReport;
 import dev.handoff.events.spec.Constraint;
 import dev.handoff.events.spec.GroupSpec;
+import dev.handoff.events.spec.Probe;
 import dev.handoff.events.spec.Resource;
 import dev.handoff.events.spec.Service;
 import java.time.Duration;
@@ -429,6 +430,8 @@ final class EligibleTargetOnly implements Invariant {
       NodeGroundTruth node = truth.node(name);
       return !ledger.mayBeOffline(name, truth, nowNanos)
           && !beat.beacon().shuttingDown()
+          && ledger.spec().followedBy(group.name()).stream()
+              .allMatch(check -> Probe.Primary.PASSES.equals(beat.attributes().get(check.name())))
           && !ledger.intent().possiblyExcludes(group.name(), name)
           && !ledger.mayBeExcludedByFailedStart(
               group, name, truth, controllerKnowledgeCutoffNanos())

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import dev.handoff.controller.TestRecords;
 import dev.handoff.controller.port.NodeChannel.NodeReading;
 import dev.handoff.events.BeaconReport;
+import dev.handoff.events.Beat;
 import dev.handoff.events.Cause;
 import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.GroupReport;
@@ -178,6 +179,29 @@ class EligibleTargetOnlyTest {
 
     retrying.asksFor(
         "node-b", retrying.version, Map.of("node-a", CheckedCluster.heard("node-a", httpd)));
+
+    assertEquals(violations, retrying.broken().size());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"0, 0", "1, 1"})
+  void aFailedPrimaryIsTheLastResortOnlyIfTheOtherIsNoPrimary(String result, int violations) {
+    var retrying =
+        new CheckedCluster(
+            new EligibleTargetOnly(),
+            yaml ->
+                yaml.replace(
+                        "migration-threshold: 2", "follows: {http: 'http://127.0.0.1/primary'}")
+                    .replace(
+                        "      httpd: {type: systemd, unit: httpd, start-timeout: 20s}\n", ""));
+    retrying.truth.node("node-a").setOutOfContact(false, 0);
+    retrying.commits(new ClusterEvent.StartFailed("web", "node-b", 2, "too late"));
+    retrying.pass(Duration.ofMinutes(5));
+    String check = retrying.truth.initialSpec().followedBy("web").orElseThrow().name();
+    Beat other = Beat.builder("shop", "node-a", "boot").attributes(Map.of(check, result)).build();
+
+    retrying.asksFor(
+        "node-b", retrying.version, Map.of("node-a", new NodeReading.Heard(other, null)));
 
     assertEquals(violations, retrying.broken().size());
   }
