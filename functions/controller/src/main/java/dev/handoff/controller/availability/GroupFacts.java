@@ -102,8 +102,12 @@ record GroupFacts(
       return Optional.empty();
     }
     return onset == null
-        ? owner().findStartOfUnnoticedSilence()
+        ? findStartOfUnnoticedSilence()
         : owner().findStartOfFailedHeartbeats().filter(onset.since()::isAfter);
+  }
+
+  Optional<Instant> findStartOfUnnoticedSilence() {
+    return owner().findStartOfUnnoticedSilence();
   }
 
   /**

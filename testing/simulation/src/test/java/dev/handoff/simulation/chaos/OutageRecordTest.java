@@ -150,6 +150,28 @@ class OutageRecordTest {
   }
 
   @Test
+  void aSilenceIsUnknownTimeEvenIfARenameHasBegunAnOutageMeanwhile() {
+    play(
+        HAPROXY,
+        Provider.OCI,
+        pair -> {
+          pair.inject(FaultKind.NODE_CRASH, "node-b");
+          pair.pass(ofMinutes(1));
+          Runnable repair = pair.inject(FaultKind.PARTITION, "node-a");
+          pair.pass(Duration.ofSeconds(15));
+
+          pair.cluster.apply(
+              HAPROXY.read(
+                  StoryCluster.NAME, Provider.OCI, EverydaySpec.Edition.FIRST.withNewName()));
+          pair.pass(Duration.ofSeconds(1));
+          repair.run();
+          pair.pass(ofMinutes(1));
+
+          assertEquals(List.of(Kind.UNKNOWN, Kind.PLANNED), kinds(pair), pair.journal()::toString);
+        });
+  }
+
+  @Test
   void anUnheardOwnerThatHasFencedItselfWasDown() {
     play(
         FENCED,
