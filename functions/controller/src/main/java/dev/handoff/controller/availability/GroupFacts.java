@@ -90,7 +90,10 @@ record GroupFacts(
    * could have gone unnoticed.
    */
   Optional<Gap> findUnwatchedTime(@Nullable Onset onset) {
+    // A run that cannot read the heartbeats leaves no trace in the record.
+    boolean isBlind = !wasDown() && liveness.isUnreadable(assignment().owner());
     return EvaluationGap.findLastRun(decided)
+        .map(lastRun -> isBlind ? now : lastRun)
         .map(thisRun -> onset == null ? thisRun : earlier(thisRun, onset.since()))
         .flatMap(until -> EvaluationGap.findStart(stored, until))
         .map(since -> new Gap(since, Why.NO_EVALUATIONS))

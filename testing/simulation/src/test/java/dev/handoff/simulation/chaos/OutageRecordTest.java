@@ -311,6 +311,24 @@ class OutageRecordTest {
   }
 
   @Test
+  void missedRunsAreUnknownTimeEvenIfTheNextRunCannotReadTheHeartbeats() {
+    play(
+        HAPROXY,
+        Provider.AWS,
+        pair -> {
+          Instant start = pair.cluster.now();
+          pair.cluster.disturbCloud(FaultKind.STORE_DOWN, ofMinutes(6));
+          pair.cluster.disturbCloud(FaultKind.STORE_THROTTLES, ofMinutes(8));
+
+          pair.pass(ofMinutes(12));
+
+          Interruption first = pair.interruptions().getFirst();
+          assertEquals(Kind.UNKNOWN, first.kind());
+          assertTrue(first.since().isBefore(start), first::toString);
+        });
+  }
+
+  @Test
   void theJournalAnswersOnlyFromItsNewestExpiredEntry() {
     play(
         FENCED,
