@@ -289,6 +289,11 @@ final class NoMoveWithoutReason implements Invariant {
           Optional.of("nothing was wrong with it");
       case Cause.ServiceFailed cause when lacksRecentFailCount(cause, view, spec, truth) ->
           Optional.of("it has no fail-count there");
+      // One lasting fault can make each new owner fail the check in turn.
+      case Cause.OutsideCheckFailed(String node)
+          when outsideCheckCauses.hasFailedSince(
+              begun.group(), node, nowNanos - MAX_CAUSE_AGE_NANOS) ->
+          Optional.empty();
       case Cause.BetterNode _,
           Cause.NoEligibleNode _,
           Cause.OutsideCheckFailed _,

@@ -42,6 +42,17 @@ class OutsideCheckCausesTest {
   }
 
   @Test
+  void aCheckThatHasJustFailedIsAReasonHoweverOldItsFaultIs() {
+    checks("node-a", true);
+    cluster.pass(Duration.ofMinutes(30));
+    checks("node-a", false);
+
+    leaves("node-a", "node-b");
+
+    assertEquals(List.of(), cluster.broken());
+  }
+
+  @Test
   void anOldFailureIsNoCause() {
     checks("node-a", true);
     checks("node-a", false);
