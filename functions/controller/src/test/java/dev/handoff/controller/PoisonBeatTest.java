@@ -150,6 +150,22 @@ class PoisonBeatTest {
   }
 
   @Test
+  void oldFailuresAreNotCountedAgainAfterAMalformedBeat() {
+    cluster.node("node-a").fail("web", "httpd", false);
+    cluster.advance(2);
+    cluster.node("node-a").die();
+    poison("node-a", "{");
+    cluster.schedule();
+    cluster.schedule();
+    assertEquals("node-b", cluster.owner());
+
+    cluster.node("node-a").resume();
+    cluster.schedule();
+
+    assertEquals(1, cluster.events(ClusterEvent.ResourceFailed.class).size());
+  }
+
+  @Test
   void nodeThatDiesAfterAMalformedBeatLosesItsGroup() {
     cluster.node("node-a").die();
     poison("node-a", "{\"cluster\":\"nonsense\"");

@@ -279,7 +279,9 @@ public final class NodeStatusUpdate {
         before != null && before.matches(beat.boot(), beat.sequence())
             ? before
             : LastBeat.of(beat.boot(), beat.sequence(), now).withSent(beat.sent());
-    Map<String, Failures> failures = newBoot ? Map.of() : nodeRecord.failures();
+    // A malformed heartbeat hides the boot before it. A reboot then shows in the lower counters.
+    boolean mayBeSameBoot = !newBoot || (before != null && before.isMalformed());
+    Map<String, Failures> failures = mayBeSameBoot ? nodeRecord.failures() : Map.of();
     List<Kill> kills = nodeRecord.kills();
     // Take failures, recoveries and kills only from a heartbeat that is newer than the recorded
     // one, because the store keeps the last write, and a slow call can overwrite a newer heartbeat.
