@@ -10,6 +10,7 @@ import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.ClusterEvent.DriftFound;
 import dev.handoff.events.IncidentSubject;
 import dev.handoff.events.spec.Address;
+import dev.handoff.placement.ForbiddenNodes;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -215,9 +216,15 @@ final class AddressCheck {
             : Duration.ZERO;
     Handover handover =
         Handover.start(assignment.owner(), new Cause.Drift(), context.now(), detectionTime);
+    Phase.Moving repair = Phase.Moving.awaitingCall(handover, null, true);
+    // An owner that the spec forbids only keeps what it has. Placement now takes the group from it.
+    boolean isForbidden =
+        ForbiddenNodes.findLaterForbiddenResource(
+                context.cluster(), context.group(), Objects.requireNonNull(assignment.owner()))
+            .isPresent();
     return Optional.of(
-        Handovers.moveAddresses(
-                context, assignment, Phase.Moving.awaitingCall(handover, null, true))
-            .withEarlierEvents(events));
+        isForbidden
+            ? new Step.Advance(assignment.withPhase(repair), events)
+            : Handovers.moveAddresses(context, assignment, repair).withEarlierEvents(events));
   }
 }

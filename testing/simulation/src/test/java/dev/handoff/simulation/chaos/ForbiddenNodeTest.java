@@ -143,6 +143,21 @@ class ForbiddenNodeTest extends ScriptedCluster {
 
   @ParameterizedTest
   @EnumSource
+  void anOwnerThatWasForbiddenLaterDoesNotGetAStrayAddressBack(BanSpelling spelling) {
+    ClusterSpec spec = bootForbidding(spelling, "b", "c");
+    apply(spec);
+    pass(Duration.ofMinutes(2));
+    apply(spelling.forbid(spec, spec.groups().getFirst(), List.of(spec.node("a").orElseThrow())));
+    pass(Duration.ofMinutes(6));
+
+    spec.addresses().forEach(address -> cloud.addresses().assign("c", address, "eni-other"));
+    pass(Duration.ofMinutes(3));
+
+    assertNull(record().group("web").owner());
+  }
+
+  @ParameterizedTest
+  @EnumSource
   void aNewGroupThatIsAllowedNowherePages(BanSpelling spelling) {
     apply(bootForbidding(spelling, "a", "b", "c"));
     pass(Duration.ofMinutes(3));
