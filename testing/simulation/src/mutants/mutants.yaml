@@ -261,7 +261,7 @@ controller/record/RuntimeConstraints:
     becomes: "return record;"
 controller/liveness/NodeStatusUpdate:
   - name: failures outlive a reboot
-    was: "newBoot ? Map.of() : nodeRecord.failures()"
+    was: "mayBeSameBoot ? nodeRecord.failures() : Map.of()"
     becomes: "nodeRecord.failures()"
   - name: counts the failures of an overtaken beat
     was: "beat.sequence() > before.sequence()"
