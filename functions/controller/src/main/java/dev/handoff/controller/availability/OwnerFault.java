@@ -4,6 +4,7 @@ import dev.handoff.controller.liveness.ClusterLiveness;
 import dev.handoff.controller.liveness.LivenessVerdict;
 import dev.handoff.controller.record.Assignment;
 import dev.handoff.controller.record.ClusterRecord;
+import dev.handoff.controller.record.Holder;
 import dev.handoff.controller.record.LastBeat;
 import dev.handoff.controller.record.NodeRecord;
 import dev.handoff.events.Beat;
@@ -104,7 +105,7 @@ record OwnerFault(
     // before that. Without one, the owner was last known to work when a heartbeat was recorded.
     LastBeat recorded = stored.node(beat.node()).lastBeat();
     return Optional.of(
-        hasWatchingPeer() || recorded == null || recorded.boot().equals(beat.boot())
+        hasWatchingPeer(beat.node()) || recorded == null || recorded.boot().equals(beat.boot())
             ? now.minus(beat.uptime())
             : timeOf(recorded));
   }
@@ -121,7 +122,7 @@ record OwnerFault(
     if (beat == null
         || !isSilent()
         || !assignment().phase().ordersStart()
-        || (hasWatchingPeer() && isReportedLost(beat.node()))) {
+        || (hasWatchingPeer(beat.node()) && isReportedLost(beat.node()))) {
       return Optional.empty();
     }
     LastBeat recorded = stored.node(beat.node()).lastBeat();
@@ -133,26 +134,33 @@ record OwnerFault(
    * since. A fault that it reports now may have begun at any time in between.
    */
   Optional<Instant> findStartOfFailedHeartbeats() {
-    return findLastHeardIf((beat, _) -> {
-      NodeRecord node = stored.node(beat.node());
-      // An owner that loses only the store's replies fences itself, and may trigger no evaluation.
-      return node.isFirstAfterGap(beat) || (hasFencedItself(beat) && node.selfFenced() == null);
-    });
+    return findLastHeardIf(assignment().owner(), (beat, _) -> endsFailedHeartbeats(beat));
+  }
+
+  private boolean endsFailedHeartbeats(Beat beat) {
+    NodeRecord node = stored.node(beat.node());
+    // An owner that loses only the store's replies fences itself, and may trigger no evaluation.
+    return node.isFirstAfterGap(beat) || (hasFencedItself(beat) && node.selfFenced() == null);
   }
 
   /**
    * Returns when the controller last heard the owner, if the owner has since been silent for a
    * whole timeout, and no peer could report that. For example, it was paused between two scheduled
-   * runs while the backup was off.
+   * runs while the backup was off. If the group has no owner any more, this asks about the node
+   * that has yet to release it.
    */
   Optional<Instant> findStartOfUnnoticedSilence() {
-    return findLastHeardIf((beat, recorded) -> !hasWatchingPeer() && wasSilent(beat, recorded));
+    return Optional.ofNullable(assignment().owner())
+        .or(() -> assignment().otherHolders().stream().findFirst())
+        .filter(node -> !hasWatchingPeer(node))
+        .flatMap(node -> findLastHeardIf(node, this::wasSilent));
   }
 
-  private Optional<Instant> findLastHeardIf(BiPredicate<Beat, LastBeat> condition) {
-    Beat beat = liveness.heartbeatOf(assignment().owner()).orElse(null);
+  private Optional<Instant> findLastHeardIf(
+      @Nullable String node, BiPredicate<Beat, LastBeat> condition) {
+    Beat beat = liveness.heartbeatOf(node).orElse(null);
     LastBeat recorded = beat == null ? null : stored.node(beat.node()).lastBeat();
-    return beat == null || recorded == null || isSilent() || hasRebooted(beat)
+    return beat == null || recorded == null || isSilent(node) || hasRebooted(beat)
         ? Optional.empty()
         : Optional.of(recorded).filter(last -> condition.test(beat, last)).map(OwnerFault::timeOf);
   }
@@ -208,19 +216,23 @@ record OwnerFault(
   }
 
   private boolean isSilent() {
-    return switch (liveness.verdictOf(assignment().owner())) {
+    return isSilent(assignment().owner());
+  }
+
+  private boolean isSilent(@Nullable String node) {
+    return switch (liveness.verdictOf(node)) {
       case LivenessVerdict.Unreachable _, LivenessVerdict.Suspect _ -> true;
       case LivenessVerdict.Alive(Beat beat, _) -> decided.node(beat.node()).isInDoubt(beat);
       case null, default -> false;
     };
   }
 
-  /** Returns whether another node has been reporting all along, and so would miss the owner. */
-  private boolean hasWatchingPeer() {
+  /** Returns whether another node has been reporting all along, and so would miss this one. */
+  private boolean hasWatchingPeer(String node) {
     return stored.hold() == null
         && liveness
             .heartbeats()
-            .filter(beat -> !beat.node().equals(assignment().owner()))
+            .filter(beat -> !beat.node().equals(node))
             .anyMatch(beat -> {
               NodeRecord peer = stored.node(beat.node());
               LastBeat recorded = peer.lastBeat();
@@ -243,7 +255,8 @@ record OwnerFault(
   }
 
   private boolean hasRebooted(Beat beat) {
-    return !beat.boot().equals(assignment().ownerBoot());
+    Holder holder = assignment().owner() == null ? assignment().holders().get(beat.node()) : null;
+    return !beat.boot().equals(holder == null ? assignment().ownerBoot() : holder.boot());
   }
 
   private boolean hasFencedItself(Beat beat) {

@@ -172,6 +172,28 @@ class OutageRecordTest {
   }
 
   @Test
+  void aSilenceIsUnknownTimeEvenIfAStandbyHasTakenTheGroupMeanwhile() {
+    play(
+        HAPROXY,
+        Provider.OCI,
+        pair -> {
+          pair.inject(FaultKind.NODE_CRASH, "node-b");
+          pair.pass(ofMinutes(1));
+          Runnable repair = pair.inject(FaultKind.PARTITION, "node-a");
+          pair.pass(Duration.ofSeconds(15));
+
+          pair.cluster.operate(new OperatorCommand.Standby("node-a", true));
+          pair.pass(Duration.ofSeconds(1));
+          repair.run();
+          pair.pass(ofMinutes(1));
+          pair.cluster.operate(new OperatorCommand.Online("node-a"));
+          pair.pass(ofMinutes(1));
+
+          assertEquals(Kind.UNKNOWN, kinds(pair).getFirst(), pair.journal()::toString);
+        });
+  }
+
+  @Test
   void anUnheardOwnerThatHasFencedItselfWasDown() {
     play(
         FENCED,
