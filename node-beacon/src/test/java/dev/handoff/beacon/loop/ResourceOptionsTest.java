@@ -2,13 +2,16 @@ package dev.handoff.beacon.loop;
 
 import static dev.handoff.beacon.Plans.http;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import dev.handoff.beacon.Plans;
+import dev.handoff.events.ResourceReport;
 import dev.handoff.events.Role;
 import dev.handoff.events.spec.ResourceOptions;
 import dev.handoff.events.spec.Service;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 
@@ -39,6 +42,22 @@ class ResourceOptionsTest {
     world.run(Duration.ofMinutes(1));
 
     assertEquals("stop web", world.steps());
+  }
+
+  @Test
+  void aRestartThatAStuckOptionalServiceBlocksCountsAsAFailedStart() {
+    UnaryOperator<ResourceOptions> optional =
+        o -> new ResourceOptions(o.meta(), o.targetRole(), true, false);
+    LoopHarness world = LoopHarness.active(Plans.of("1", "web", optional, DB, WEB));
+    world.service("web").immortal = true;
+    world.order(1, Role.ACTIVE, Map.of(), List.of("web"));
+    world.run(Duration.ofMinutes(1));
+    assertEquals(0, world.report("db").failures());
+
+    world.crash("db");
+    world.run(Duration.ofSeconds(30));
+
+    assertTrue(world.report("db").failures() >= ResourceReport.FATAL);
   }
 
   @Test

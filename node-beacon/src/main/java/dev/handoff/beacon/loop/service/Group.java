@@ -212,6 +212,26 @@ public final class Group {
     } else if ((!shouldRun || member.mustStop() || isAnyDependencyUnavailable(memberIndex))
         && isTrueInAllGroupsOfService(memberIndex, Group::dependentsAllowStop)) {
       member.stop(desired.has(Modifier.PACKETS_LAG) && !member.runsEverywhere(), nowNanos, out);
+    } else if (shouldRun && member.mustStop()) {
+      recordRestartBlockedByOptionalService(memberIndex, nowNanos);
+    }
+  }
+
+  /**
+   * Records a failed restart of a service that waits for an optional dependent whose stop has
+   * failed. That dependent's own failures move nothing, so the group would stay down on this node.
+   */
+  private void recordRestartBlockedByOptionalService(int memberIndex, long nowNanos) {
+    FailureTracker failures = members.get(memberIndex).failures();
+    if (!failures.awaitsRestart() || !failures.isBackoffOver(nowNanos)) {
+      return;
+    }
+    for (int j = memberIndex + 1; j < members.size(); j++) {
+      ServiceMachine dependent = members.get(j);
+      if (dependsOn(j, memberIndex) && isOptional(dependent) && dependent.isStuck()) {
+        failures.recordFailedRestart(dependent.spec().name() + " does not stop", nowNanos);
+        return;
+      }
     }
   }
 
