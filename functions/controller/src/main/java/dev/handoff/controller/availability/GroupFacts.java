@@ -104,13 +104,16 @@ record GroupFacts(
     if (wasDown()) {
       return Optional.empty();
     }
-    return onset == null
-        ? findStartOfUnnoticedSilence()
-        : owner().findStartOfFailedHeartbeats().filter(onset.since()::isAfter);
-  }
-
-  Optional<Instant> findStartOfUnnoticedSilence() {
-    return owner().findStartOfUnnoticedSilence();
+    Optional<Instant> since =
+        onset == null
+            ? owner().findStartOfUnnoticedSilence()
+            : owner().findStartOfFailedHeartbeats();
+    // If the owner turns out to be silent, only the outage of a fault is dated back.
+    if (since.isEmpty()
+        && (onset == null ? findWhyUnknown(false) != null : onset.down().planned())) {
+      since = owner().findStartOfOngoingSilence();
+    }
+    return since.filter(it -> onset == null || it.isBefore(onset.since()));
   }
 
   /**
@@ -148,6 +151,7 @@ record GroupFacts(
     return Outages.intentionalStopReason(decided, group.name())
         .filter(_ -> serving.statusOf(group).outage() != null)
         .map(reason -> new Onset(now, new Down(null, reason, true, true, null), false))
+        .or(this::findRebootBetweenRuns)
         .or(this::findRestartBetweenHeartbeats)
         .orElse(null);
   }
@@ -290,6 +294,22 @@ record GroupFacts(
             || handover.addressesTo() != null
             || Sequencing.affectsDependentGroups(decided.spec(), group.name(), handover);
     return mayHaveWaited && unreported.isAfter(handover.begun()) ? unreported : handover.begun();
+  }
+
+  /**
+   * Returns the outage of an owner that has rebooted and serves again before any evaluation missed
+   * it. That takes a group whose services start with the machine, or that has none.
+   */
+  private Optional<Onset> findRebootBetweenRuns() {
+    OwnerFault owner = owner();
+    return owner
+        .findNewReboot()
+        .filter(_ -> !wasDown() && stored.group(group.name()).fallback() == null)
+        .map(cause ->
+            new Onset(
+                owner.findStart().orElse(now),
+                new Down(cause, storedOwner() + " has rebooted", false, false, null),
+                !beginsFailover()));
   }
 
   /**

@@ -41,7 +41,6 @@ final class GroupPeriods {
   /** Returns the current period. */
   Availability advance() {
     endOutageIfOwnerWasOnlyUnheard();
-    journalSilenceBeforePlannedOutage();
     Why blind = facts.findWhyUnknown(period.down() != null);
     Onset onset = blind == null ? facts.findOnset() : null;
     facts
@@ -79,25 +78,6 @@ final class GroupPeriods {
         beginService();
       }
       case LOST_THE_GROUP -> period = period.withDown(down.withUnheardSince(null));
-    }
-  }
-
-  /**
-   * Journals an owner's silence as unknown time, if it came to light only after an operator's
-   * request had begun an outage. Such an outage is not dated back, as that of a fault would be.
-   */
-  private void journalSilenceBeforePlannedOutage() {
-    Down down = period.down();
-    if (down == null || !down.planned()) {
-      return;
-    }
-    Instant until = period.since();
-    Instant since =
-        Collections.max(
-            List.of(period.lastEntryEnd(), facts.findStartOfUnnoticedSilence().orElse(until)));
-    if (since.isBefore(until)) {
-      period = period.withUnknownTime(since, Why.NO_HEARTBEATS);
-      period = period.withOutage(end(until), down);
     }
   }
 

@@ -1,10 +1,10 @@
 package dev.handoff.controller.availability;
 
 import dev.handoff.controller.liveness.ClusterLiveness;
+import dev.handoff.controller.liveness.Liveness;
 import dev.handoff.controller.liveness.LivenessVerdict;
 import dev.handoff.controller.record.Assignment;
 import dev.handoff.controller.record.ClusterRecord;
-import dev.handoff.controller.record.Holder;
 import dev.handoff.controller.record.LastBeat;
 import dev.handoff.controller.record.NodeRecord;
 import dev.handoff.events.Beat;
@@ -105,7 +105,7 @@ record OwnerFault(
     // before that. Without one, the owner was last known to work when a heartbeat was recorded.
     LastBeat recorded = stored.node(beat.node()).lastBeat();
     return Optional.of(
-        hasWatchingPeer(beat.node()) || recorded == null || recorded.boot().equals(beat.boot())
+        hasWatchingPeer() || recorded == null || recorded.boot().equals(beat.boot())
             ? now.minus(beat.uptime())
             : timeOf(recorded));
   }
@@ -122,11 +122,37 @@ record OwnerFault(
     if (beat == null
         || !isSilent()
         || !assignment().phase().ordersStart()
-        || (hasWatchingPeer(beat.node()) && isReportedLost(beat.node()))) {
+        || (hasWatchingPeer() && isReportedLost(beat.node()))) {
       return Optional.empty();
     }
+    return Optional.of(timeOfLast(beat));
+  }
+
+  /**
+   * Returns the time of the owner's last heartbeat if the next one is overdue, and no peer could
+   * report that. The owner need not count as silent yet.
+   */
+  Optional<Instant> findStartOfOngoingSilence() {
+    return Optional.ofNullable(lastBeat())
+        .filter(beat -> Liveness.hasOldTimestamp(stored, beat, now) && !hasWatchingPeer())
+        .map(this::timeOfLast);
+  }
+
+  private Instant timeOfLast(Beat beat) {
     LastBeat recorded = stored.node(beat.node()).lastBeat();
-    return Optional.of(recorded == null ? now : limitClockError(beat.sent(), recorded));
+    return recorded == null ? now : limitClockError(beat.sent(), recorded);
+  }
+
+  /** Returns the owner's reboot, if this evaluation is the first to see the new boot. */
+  Optional<Cause> findNewReboot() {
+    return liveness
+        .heartbeatOf(assignment().owner())
+        .filter(this::hasRebooted)
+        .filter(beat -> {
+          LastBeat recorded = stored.node(beat.node()).lastBeat();
+          return recorded != null && assignment().ordersStart(beat.node(), recorded.boot());
+        })
+        .map(beat -> new Cause.NodeRebooted(beat.node()));
   }
 
   /**
@@ -134,33 +160,26 @@ record OwnerFault(
    * since. A fault that it reports now may have begun at any time in between.
    */
   Optional<Instant> findStartOfFailedHeartbeats() {
-    return findLastHeardIf(assignment().owner(), (beat, _) -> endsFailedHeartbeats(beat));
-  }
-
-  private boolean endsFailedHeartbeats(Beat beat) {
-    NodeRecord node = stored.node(beat.node());
-    // An owner that loses only the store's replies fences itself, and may trigger no evaluation.
-    return node.isFirstAfterGap(beat) || (hasFencedItself(beat) && node.selfFenced() == null);
+    return findLastHeardIf((beat, _) -> {
+      NodeRecord node = stored.node(beat.node());
+      // An owner that loses only the store's replies fences itself, and may trigger no evaluation.
+      return node.isFirstAfterGap(beat) || (hasFencedItself(beat) && node.selfFenced() == null);
+    });
   }
 
   /**
    * Returns when the controller last heard the owner, if the owner has since been silent for a
    * whole timeout, and no peer could report that. For example, it was paused between two scheduled
-   * runs while the backup was off. If the group has no owner any more, this asks about the node
-   * that has yet to release it.
+   * runs while the backup was off.
    */
   Optional<Instant> findStartOfUnnoticedSilence() {
-    return Optional.ofNullable(assignment().owner())
-        .or(() -> assignment().otherHolders().stream().findFirst())
-        .filter(node -> !hasWatchingPeer(node))
-        .flatMap(node -> findLastHeardIf(node, this::wasSilent));
+    return findLastHeardIf((beat, recorded) -> !hasWatchingPeer() && wasSilent(beat, recorded));
   }
 
-  private Optional<Instant> findLastHeardIf(
-      @Nullable String node, BiPredicate<Beat, LastBeat> condition) {
-    Beat beat = liveness.heartbeatOf(node).orElse(null);
+  private Optional<Instant> findLastHeardIf(BiPredicate<Beat, LastBeat> condition) {
+    Beat beat = liveness.heartbeatOf(assignment().owner()).orElse(null);
     LastBeat recorded = beat == null ? null : stored.node(beat.node()).lastBeat();
-    return beat == null || recorded == null || isSilent(node) || hasRebooted(beat)
+    return beat == null || recorded == null || isSilent() || hasRebooted(beat)
         ? Optional.empty()
         : Optional.of(recorded).filter(last -> condition.test(beat, last)).map(OwnerFault::timeOf);
   }
@@ -216,23 +235,19 @@ record OwnerFault(
   }
 
   private boolean isSilent() {
-    return isSilent(assignment().owner());
-  }
-
-  private boolean isSilent(@Nullable String node) {
-    return switch (liveness.verdictOf(node)) {
+    return switch (liveness.verdictOf(assignment().owner())) {
       case LivenessVerdict.Unreachable _, LivenessVerdict.Suspect _ -> true;
       case LivenessVerdict.Alive(Beat beat, _) -> decided.node(beat.node()).isInDoubt(beat);
       case null, default -> false;
     };
   }
 
-  /** Returns whether another node has been reporting all along, and so would miss this one. */
-  private boolean hasWatchingPeer(String node) {
+  /** Returns whether another node has been reporting all along, and so would miss the owner. */
+  private boolean hasWatchingPeer() {
     return stored.hold() == null
         && liveness
             .heartbeats()
-            .filter(beat -> !beat.node().equals(node))
+            .filter(beat -> !beat.node().equals(assignment().owner()))
             .anyMatch(beat -> {
               NodeRecord peer = stored.node(beat.node());
               LastBeat recorded = peer.lastBeat();
@@ -255,8 +270,7 @@ record OwnerFault(
   }
 
   private boolean hasRebooted(Beat beat) {
-    Holder holder = assignment().owner() == null ? assignment().holders().get(beat.node()) : null;
-    return !beat.boot().equals(holder == null ? assignment().ownerBoot() : holder.boot());
+    return !beat.boot().equals(assignment().ownerBoot());
   }
 
   private boolean hasFencedItself(Beat beat) {

@@ -194,6 +194,27 @@ class OutageRecordTest {
   }
 
   @Test
+  void aSilenceIsUnknownTimeEvenIfMaintenanceHasBegunMeanwhile() {
+    play(
+        HAPROXY,
+        Provider.OCI,
+        pair -> {
+          pair.inject(FaultKind.NODE_CRASH, "node-b");
+          pair.pass(ofMinutes(1));
+          Instant cut = pair.cluster.now();
+          Runnable repair = pair.inject(FaultKind.PARTITION, "node-a");
+          pair.pass(Duration.ofSeconds(30));
+
+          pair.cluster.operate(OperatorCommand.Maintenance.ofDefaultLifetime(true));
+          repair.run();
+          pair.pass(ofMinutes(1));
+
+          assertEquals(List.of(Kind.UNKNOWN, Kind.UNKNOWN), kinds(pair), pair.journal()::toString);
+          assertNear(cut, pair.interruptions().getFirst().since(), pair.tolerance());
+        });
+  }
+
+  @Test
   void anUnheardOwnerThatHasFencedItselfWasDown() {
     play(
         FENCED,
