@@ -86,12 +86,26 @@ final class OutageRecorded implements Invariant {
         && excess <= TWO_SCHEDULED_RUNS_NANOS) {
       violations.excuse(Excuse.SHORT_GAP);
     } else if (near.contains(FaultKind.ADDRESS_STRAYS)
-        && !entries.isEmpty()
+        && (!entries.isEmpty() || hasStrayedAndReturned(outage, tolerance))
         && excess + tolerance <= TimeLimits.SCHEDULE_INTERVAL.toNanos()) {
       violations.excuse(Excuse.UNSEEN_DRIFT);
     } else {
       violations.report(describe(outage, "counts as served", entries, near));
     }
+  }
+
+  /** Returns whether something else has both taken the address away and brought it back. */
+  private boolean hasStrayedAndReturned(Outage outage, long tolerance) {
+    long[] moves =
+        faults.stream()
+            .filter(fault -> fault.kind() == FaultKind.ADDRESS_STRAYS)
+            .mapToLong(Fault::atNanos)
+            .filter(
+                at -> at >= outage.fromNanos() - tolerance && at <= outage.toNanos() + tolerance)
+            .toArray();
+    return moves.length > 1
+        && moves[0] <= outage.fromNanos()
+        && moves[moves.length - 1] >= outage.toNanos();
   }
 
   private static boolean isExact(Outage outage, List<Entry> entries, long tolerance) {
