@@ -2,10 +2,13 @@ package dev.handoff.controller.availability;
 
 import dev.handoff.controller.decision.Snapshot;
 import dev.handoff.controller.liveness.ClusterLiveness;
+import dev.handoff.controller.record.Assignment;
 import dev.handoff.controller.record.Availability;
 import dev.handoff.controller.record.ClusterRecord;
+import dev.handoff.controller.record.LastBeat;
 import dev.handoff.controller.serving.Serving;
 import dev.handoff.controller.warning.Pages;
+import dev.handoff.events.Cause;
 import dev.handoff.events.ClusterEvent;
 import dev.handoff.events.ClusterEvent.OutageEnded;
 import dev.handoff.events.ClusterEvent.UnknownTimeEnded;
@@ -49,6 +52,31 @@ public final class AvailabilityUpdate {
       }
     }
     return journal(decided, current, mergeUnknownTimes(ended, current.size()), now);
+  }
+
+  /**
+   * Returns the record with an outage of each group that a terminated node still counts as serving.
+   * The node's removal discards its last heartbeat, so no later evaluation could date that outage.
+   */
+  public static ClusterRecord beginOutagesOfTerminated(
+      ClusterRecord record, String node, LastBeat last, Instant now) {
+    var cause = new Cause.NodeTerminated(node);
+    var down = new Availability.Down(cause, cause.describe(), false, false, null);
+    Map<String, Availability> periods = new TreeMap<>(record.alerting().availability());
+    for (GroupSpec group : record.spec().groups()) {
+      Assignment assignment = record.group(group.name());
+      if (node.equals(assignment.owner())
+          && assignment.isSettled(group)
+          && assignment.fallback() == null) {
+        periods.computeIfPresent(
+            group.name(),
+            (_, period) ->
+                period.isServed()
+                    ? period.withOutage(now, down).withStartNoLaterThan(OwnerFault.timeOf(last))
+                    : period);
+      }
+    }
+    return record.withAlerting(record.alerting().withAvailability(periods));
   }
 
   /** Returns the record with all periods ended, because no later evaluation could end them. */

@@ -119,13 +119,11 @@ record OwnerFault(
   /** Returns the time of a silent owner's last heartbeat, if no peer has been watching it. */
   Optional<Instant> findUnheardSince() {
     Beat beat = lastBeat();
-    if (beat == null
-        || !isSilent()
-        || !assignment().phase().ordersStart()
-        || (hasWatchingPeer() && isReportedLost(beat.node()))) {
+    if (beat == null || !isSilent() || !assignment().phase().ordersStart()) {
       return Optional.empty();
     }
-    return Optional.of(timeOfLast(beat));
+    return Optional.of(timeOfLast(beat))
+        .filter(last -> !hasWatchingPeer() || !isReportedLost(beat.node(), last));
   }
 
   /**
@@ -219,7 +217,7 @@ record OwnerFault(
   }
 
   /** Returns when a recorded heartbeat was sent, which can be well before it was first seen. */
-  private static Instant timeOf(LastBeat recorded) {
+  static Instant timeOf(LastBeat recorded) {
     Instant sent = recorded.sent();
     return sent == null || sent.isAfter(recorded.since())
         ? recorded.since()
@@ -260,10 +258,14 @@ record OwnerFault(
             });
   }
 
-  /** Returns whether a live node reports the owner. In a larger cluster, only some watch it. */
-  private boolean isReportedLost(String owner) {
+  /**
+   * Returns whether a live node reports the owner, and has measured its whole silence. In a larger
+   * cluster only some nodes watch the owner, and one that booted later counts from its own start.
+   */
+  private boolean isReportedLost(String owner, Instant lastHeartbeat) {
     return liveness
         .heartbeats()
+        .filter(peer -> peer.uptime().compareTo(Duration.between(lastHeartbeat, now)) >= 0)
         .anyMatch(peer ->
             peer.missed().stream().anyMatch(missed -> missed.node().equals(owner))
                 || (peer.link() != null && LOST_LINK.contains(peer.link().state(owner))));

@@ -204,7 +204,8 @@ final class PoolUpkeep {
             instanceStates,
             completedHooks,
             membersWithoutWaitingHook,
-            notReadyReasons);
+            notReadyReasons,
+            decision.next().nodes());
     ClusterRecord decidedRecord = decision.next();
     if (Membership.update(decidedRecord, findings, ports.time().now()).equals(decidedRecord)) {
       return false;

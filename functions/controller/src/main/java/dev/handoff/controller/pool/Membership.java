@@ -1,10 +1,12 @@
 package dev.handoff.controller.pool;
 
+import dev.handoff.controller.availability.AvailabilityUpdate;
 import dev.handoff.controller.port.Pools;
 import dev.handoff.controller.port.Pools.Hook;
 import dev.handoff.controller.port.Pools.Instance;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.controller.record.Deletion;
+import dev.handoff.controller.record.LastBeat;
 import dev.handoff.controller.record.NodeRecord;
 import dev.handoff.controller.record.PoolMember;
 import dev.handoff.controller.record.PoolMember.Stage;
@@ -60,13 +62,15 @@ public final class Membership {
    * @param membersWithoutWaitingHook the members for which the call to complete a hook found no
    *     hook waiting
    * @param notReadyReasons the reason why a member is not ready, by name
+   * @param nodes the nodes as the evaluation saw them, with heartbeats that may not be stored
    */
   public record Findings(
       Map<PoolSpec, List<Instance>> runningInstances,
       Map<String, Pools.State> instanceStates,
       Map<String, Hook> completedHooks,
       Set<String> membersWithoutWaitingHook,
-      Map<String, Readiness.NotReadyReason> notReadyReasons) {}
+      Map<String, Readiness.NotReadyReason> notReadyReasons,
+      Map<String, NodeRecord> nodes) {}
 
   private final Findings findings;
   private final Instant now;
@@ -107,7 +111,7 @@ public final class Membership {
    */
   public static Set<String> expectedInstanceIds(
       ClusterRecord record, Map<PoolSpec, List<Instance>> running) {
-    Findings listing = new Findings(running, Map.of(), Map.of(), Set.of(), Map.of());
+    Findings listing = new Findings(running, Map.of(), Map.of(), Set.of(), Map.of(), Map.of());
     Membership next = new Membership(record, listing, Instant.EPOCH);
     record.spec().pools().forEach(next::addNewInstancesAsNodes);
     return running.values().stream()
@@ -216,6 +220,10 @@ public final class Membership {
     // Journal the removal first, because the event can close the node's incident only while the
     // node is in the spec.
     journalMemberChange(member, node, Change.REMOVED, null);
+    LastBeat last = findings.nodes().getOrDefault(node, record.node(node)).lastBeat();
+    if (last != null) {
+      record = AvailabilityUpdate.beginOutagesOfTerminated(record, node, last, now);
+    }
     Map<String, NodeRecord> remainingNodes = new TreeMap<>(record.nodes());
     remainingNodes.remove(node);
     setNodes(record.spec().nodes().stream().filter(other -> !other.name().equals(node)));

@@ -1,0 +1,80 @@
+package dev.handoff.controller;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import dev.handoff.controller.evaluation.Trigger;
+import dev.handoff.events.Cause;
+import dev.handoff.events.ClusterEvent.OutageEnded;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** The loss of an owner is an outage from its last heartbeat, even if nobody missed it in time. */
+class UnnoticedLossTest {
+
+  /** A scheduled run looks the address up, and so finds a group without services served. */
+  @ParameterizedTest
+  @EnumSource(names = {"BEAT", "SCHEDULE"})
+  void theOutageRunsFromTheLastHeartbeatBeforeTheReboot(Trigger trigger) {
+    TestCluster cluster = TestCluster.serving(Specs.twoNodes().resources(Specs.EIP).spec());
+    cluster.node("node-b").die();
+    cluster.schedule();
+    cluster.schedule();
+    Instant powerLoss = cluster.clock.now();
+
+    cluster.clock.advance(Duration.ofSeconds(45));
+    cluster.node("node-a").reboot();
+    cluster.node("node-a").beat();
+    cluster.evaluate(trigger);
+    cluster.schedule();
+
+    assertOneOutage(cluster, new Cause.NodeRebooted("node-a"), powerLoss);
+  }
+
+  @Test
+  void aPeerThatBootsAfterTheLossDoesNotDateIt() {
+    TestCluster cluster = TestCluster.serving(Specs.twoMembers().spec());
+    cluster.terminate("i-2");
+    cluster.schedule();
+    cluster.advance(3);
+    Instant powerLoss = cluster.clock.now();
+    cluster.node("i-1").die();
+
+    cluster.clock.advance(Duration.ofSeconds(40));
+    cluster.launch("i-3").beat();
+    cluster.evaluate(Trigger.FIRST_BEAT);
+    cluster.advance(3);
+    cluster.node("i-3").reportMissed(cluster.node("i-1"), cluster.spec.beat().timeout());
+    cluster.advance(6);
+    cluster.schedule();
+
+    assertOneOutage(cluster, new Cause.NodeUnreachable("i-1"), powerLoss);
+  }
+
+  @Test
+  void anOwnerThatIsRemovedBeforeItIsMissedHasBeenDownSinceItsLastHeartbeat() {
+    TestCluster cluster = TestCluster.serving(Specs.twoMembers().spec());
+    cluster.terminate("i-2");
+    cluster.schedule();
+    cluster.advance(3);
+    Instant termination = cluster.clock.now();
+    cluster.terminate("i-1");
+
+    cluster.clock.advance(Duration.ofSeconds(40));
+    cluster.launch("i-3").beat();
+    cluster.evaluate(Trigger.FIRST_BEAT);
+    cluster.schedule();
+
+    assertOneOutage(cluster, new Cause.NodeTerminated("i-1"), termination);
+  }
+
+  private static void assertOneOutage(TestCluster cluster, Cause cause, Instant since) {
+    List<OutageEnded> outages = cluster.events(OutageEnded.class);
+    assertEquals(1, outages.size(), cluster.events()::toString);
+    assertEquals(since, outages.getFirst().since(), cluster.events()::toString);
+    assertEquals(cause, outages.getFirst().cause());
+  }
+}
