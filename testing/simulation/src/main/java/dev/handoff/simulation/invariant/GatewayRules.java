@@ -4,6 +4,7 @@ import dev.handoff.events.spec.ClusterSpec;
 import dev.handoff.events.spec.Constraint;
 import dev.handoff.events.spec.GroupSpec;
 import dev.handoff.events.spec.Probe;
+import dev.handoff.events.spec.Rule;
 import dev.handoff.events.spec.Score;
 import java.util.Objects;
 import java.util.stream.Stream;
@@ -13,9 +14,8 @@ import org.jspecify.annotations.Nullable;
  * Works out how a node's loss of its network gateway affects a group, for the simulated clients and
  * for {@link FailoverAndAlertInTime}.
  *
- * <p>It relies on a convention of the simulated specs. If a spec has a ping probe, all of its
- * location rules refer to that probe, and a group has such a rule only if its clients connect
- * through the pinged gateway.
+ * <p>It relies on a convention of the simulated specs. A group has a location rule about a ping
+ * probe only if its clients connect through the pinged gateway.
  */
 public final class GatewayRules {
 
@@ -23,8 +23,7 @@ public final class GatewayRules {
 
   /** Returns whether the group's clients can reach a node only through the node's gateway. */
   public static boolean dependsOnGateway(ClusterSpec spec, GroupSpec group) {
-    return spec.probes().stream().anyMatch(Probe.Ping.class::isInstance)
-        && listRuleScores(spec, group).findAny().isPresent();
+    return listRuleScores(spec, group).findAny().isPresent();
   }
 
   /**
@@ -66,9 +65,25 @@ public final class GatewayRules {
         .flatMap(constraint ->
             constraint instanceof Constraint.ByRule rule
                     && rule.group().equals(group.name())
-                    && !OperatorIntent.namesNode(rule.rule())
+                    && isAboutPing(rule.rule(), spec)
                 ? Stream.of(rule.score())
                 : Stream.empty());
+  }
+
+  private static boolean isAboutPing(Rule rule, ClusterSpec spec) {
+    return switch (rule) {
+      case Rule.Compare test -> isPing(test.attribute(), spec);
+      case Rule.Defined test -> isPing(test.attribute(), spec);
+      case Rule.NotDefined test -> isPing(test.attribute(), spec);
+      case Rule.All all -> all.rules().stream().anyMatch(it -> isAboutPing(it, spec));
+      case Rule.Any any -> any.rules().stream().anyMatch(it -> isAboutPing(it, spec));
+      case Rule.Between _ -> false;
+    };
+  }
+
+  private static boolean isPing(String attribute, ClusterSpec spec) {
+    return spec.probes().stream()
+        .anyMatch(probe -> probe instanceof Probe.Ping && probe.name().equals(attribute));
   }
 
   private static Score sumLocationScores(ClusterSpec spec, GroupSpec group, String node) {

@@ -219,6 +219,25 @@ class FailoverAndAlertInTimeTest {
   }
 
   @ParameterizedTest
+  @CsvSource({"uplink < 1, true", "defined load or not defined uplink, true", "load > 1, false"})
+  void onlyARuleAboutThePingMakesAGroupDependOnTheGateway(String rule, boolean depends) {
+    ClusterSpec spec =
+        CheckedCluster.serving(
+                new FailoverAndAlertInTime(),
+                """
+                probes:
+                  uplink: {type: ping, hosts: [10.0.0.1]}
+                  load: {type: command, command: [/usr/bin/load]}
+                constraints: [{type: location, group: web, rule: "%s", score: -500}]
+                """
+                    .formatted(rule))
+            .truth
+            .initialSpec();
+
+    assertEquals(depends, GatewayRules.dependsOnGateway(spec, spec.groups().getFirst()));
+  }
+
+  @ParameterizedTest
   @CsvSource({"-INFINITY, false", "-5000, true"})
   void aManualMoveOutweighsOnlyAFiniteRule(String score, boolean excused) {
     losesGateway(score);
