@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param boot the id of the machine's current boot. Orders for another boot are invalid
  * @param sequence a number that increases with every heartbeat of a boot. A change of this number
- *     is the only proof of liveness
+ *     is the only proof of liveness. A beacon starts it at the machine's uptime in milliseconds
  * @param uptime the monotonic time from the boot until the heartbeat was created
  * @param sent the send time by the node's wall clock. It can make the controller read the
  *     heartbeats again, but no decision is based on it
@@ -138,6 +138,14 @@ public record Beat(
    */
   public Duration quietDelay(BeatSpec spec) {
     return link != null && link.isHealthy() ? spec.quietDelay() : Duration.ZERO;
+  }
+
+  /**
+   * Returns how long the beacon had been running. The result is too short by a millisecond for each
+   * heartbeat that it has sent.
+   */
+  public Duration beaconUptime() {
+    return uptime.minusMillis(sequence);
   }
 
   private static Map<String, String> sanitiseAttributes(Map<String, String> attributes) {

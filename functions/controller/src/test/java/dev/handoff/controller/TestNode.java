@@ -52,6 +52,7 @@ final class TestNode {
   private long revision;
   private String boot = "boot-1";
   private String planVersion = "";
+  private long bootNanos;
   private long sequence;
   private boolean alive = true;
   private boolean proving;
@@ -66,6 +67,7 @@ final class TestNode {
     this.cluster = cluster;
     this.node = node;
     this.services = cluster.spec;
+    this.bootNanos = cluster.clock.nanos();
   }
 
   /** Publishes a beat; true if it is urgent. */
@@ -94,7 +96,7 @@ final class TestNode {
     cluster.channel.beat(
         Beat.builder(cluster.spec.cluster(), node.name(), boot)
             .sequence(sequence)
-            .uptime(Duration.ofSeconds(sequence))
+            .uptime(uptime())
             .sent(cluster.time.now())
             .urgent(urgent)
             .leaving(leaving)
@@ -106,6 +108,10 @@ final class TestNode {
             .outside(outside)
             .missed(missed)
             .build());
+  }
+
+  private Duration uptime() {
+    return Duration.ofNanos(cluster.clock.nanos() - bootNanos);
   }
 
   private List<GroupReport> reports() {
@@ -408,6 +414,19 @@ final class TestNode {
     changed = true;
   }
 
+  /** A new beacon starts within the same boot, and finds the services as they were. */
+  void restartBeacon() {
+    sequence = uptime().toMillis();
+    resume();
+  }
+
+  /** The node reaches the store again, after so many heartbeats have failed. */
+  void resumeAfterFailedBeats(long count) {
+    beacon = beacon.withFirstFailedBeat(sequence + 1);
+    sequence += count;
+    resume();
+  }
+
   /** Removes all faults of the node, without a reboot. */
   void heal() {
     reported.clear();
@@ -420,6 +439,7 @@ final class TestNode {
 
   void reboot() {
     boot = boot + "'";
+    bootNanos = cluster.clock.nanos();
     sequence = 0;
     beacon = beacon.withIncarnation(null);
     reminders = new Reminders();

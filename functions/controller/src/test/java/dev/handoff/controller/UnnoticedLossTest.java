@@ -5,12 +5,15 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import dev.handoff.controller.evaluation.Trigger;
 import dev.handoff.events.Cause;
 import dev.handoff.events.ClusterEvent.OutageEnded;
+import dev.handoff.events.ClusterEvent.UnknownTimeEnded;
+import dev.handoff.events.ClusterEvent.UnknownTimeEnded.Why;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The loss of an owner is an outage from its last heartbeat, even if nobody missed it in time. */
 class UnnoticedLossTest {
@@ -55,6 +58,59 @@ class UnnoticedLossTest {
   }
 
   @Test
+  void aPeerWhoseBeaconStartsAfterTheLossDoesNotDateIt() {
+    TestCluster cluster = servingForMinutes();
+    cluster.advance(3);
+    Instant powerLoss = cluster.clock.now();
+    cluster.node("node-a").die();
+    cluster.node("node-b").die();
+
+    cluster.clock.advance(Duration.ofSeconds(40));
+    cluster.node("node-b").restartBeacon();
+    cluster.advance(3);
+    cluster.node("node-b").reportMissed(cluster.node("node-a"), cluster.spec.beat().timeout());
+    cluster.advance(6);
+    cluster.schedule();
+
+    assertOneOutage(cluster, new Cause.NodeUnreachable("node-a"), powerLoss);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void aSilenceWhileThePeersBeaconIsDownIsUnknownTime(boolean peerReturnsFirst) {
+    TestCluster cluster = servingForMinutes();
+    Instant recorded = cluster.clock.now();
+    cluster.advance(3);
+    cluster.node("node-a").die();
+    cluster.node("node-b").die();
+
+    cluster.clock.advance(Duration.ofSeconds(20));
+    if (peerReturnsFirst) {
+      cluster.node("node-b").restartBeacon();
+    }
+    cluster.node("node-a").resumeAfterFailedBeats(20);
+    cluster.advance(1);
+
+    assertEquals(
+        List.of(new UnknownTimeEnded("web", recorded, cluster.clock.now(), Why.NO_HEARTBEATS)),
+        cluster.events(UnknownTimeEnded.class));
+  }
+
+  /** The peer would have reported the owner, unless it reached the owner over the peer link. */
+  @Test
+  void aSilenceThatThePeerHasWatchedWithoutAReportCountsAsServed() {
+    TestCluster cluster = servingForMinutes();
+    cluster.node("node-a").die();
+
+    cluster.advance(20);
+    cluster.node("node-a").resumeAfterFailedBeats(20);
+    cluster.advance(1);
+
+    assertEquals(List.of(), cluster.events(UnknownTimeEnded.class));
+    assertEquals(List.of(), cluster.events(OutageEnded.class));
+  }
+
+  @Test
   void anOwnerThatIsRemovedBeforeItIsMissedHasBeenDownSinceItsLastHeartbeat() {
     TestCluster cluster = TestCluster.serving(Specs.twoMembers().spec());
     cluster.terminate("i-2");
@@ -69,6 +125,14 @@ class UnnoticedLossTest {
     cluster.schedule();
 
     assertOneOutage(cluster, new Cause.NodeTerminated("i-1"), termination);
+  }
+
+  /** Returns a pair whose latest heartbeats are in the record. */
+  private static TestCluster servingForMinutes() {
+    TestCluster cluster = TestCluster.serving(Specs.twoNodes().resources(Specs.EIP).spec());
+    cluster.schedule();
+    cluster.schedule();
+    return cluster;
   }
 
   private static void assertOneOutage(TestCluster cluster, Cause cause, Instant since) {

@@ -40,7 +40,7 @@ public final class AvailabilityUpdate {
     Map<String, Availability> current = new TreeMap<>();
     List<ClusterEvent> ended = new ArrayList<>();
     for (GroupSpec group : decided.spec().groups()) {
-      var facts = new GroupFacts(snapshot.record(), decided, group, liveness, serving, now);
+      var facts = new GroupFacts(snapshot.evidence(), decided, group, liveness, serving);
       Availability before = decided.availabilityOf(group.name()).orElse(null);
       if (before != null) {
         var periods = new GroupPeriods(facts, before);

@@ -3,6 +3,7 @@ package dev.handoff.controller.availability;
 import dev.handoff.controller.handover.FaultAge;
 import dev.handoff.controller.handover.Sequencing;
 import dev.handoff.controller.liveness.ClusterLiveness;
+import dev.handoff.controller.liveness.Evidence;
 import dev.handoff.controller.liveness.LivenessVerdict;
 import dev.handoff.controller.record.ActiveWarning;
 import dev.handoff.controller.record.Assignment;
@@ -34,16 +35,15 @@ import org.jspecify.annotations.Nullable;
 /**
  * What one evaluation has found out about a group: whether it is down, since when, and why.
  *
- * @param stored the record as the evaluation read it
+ * @param evidence the record and the heartbeats as the evaluation read them
  * @param decided the record after the decision, whose warnings are up to date
  */
 record GroupFacts(
-    ClusterRecord stored,
+    Evidence evidence,
     ClusterRecord decided,
     GroupSpec group,
     ClusterLiveness liveness,
-    Serving serving,
-    Instant now) {
+    Serving serving) {
 
   /** A time until now in which the group may have been down unnoticed. */
   record Gap(Instant since, Why why) {}
@@ -93,9 +93,9 @@ record GroupFacts(
     // A run that cannot read the heartbeats leaves no trace in the record.
     boolean isBlind = !wasDown() && liveness.isUnreadable(assignment().owner());
     return EvaluationGap.findLastRun(decided)
-        .map(lastRun -> isBlind ? now : lastRun)
+        .map(lastRun -> isBlind ? now() : lastRun)
         .map(thisRun -> onset == null ? thisRun : earlier(thisRun, onset.since()))
-        .flatMap(until -> EvaluationGap.findStart(stored, until))
+        .flatMap(until -> EvaluationGap.findStart(stored(), until))
         .map(since -> new Gap(since, Why.NO_EVALUATIONS))
         .or(() -> findUnheardTime(onset).map(since -> new Gap(since, Why.NO_HEARTBEATS)));
   }
@@ -128,7 +128,7 @@ record GroupFacts(
 
   boolean beginsFailover() {
     Phase.Handover handover = assignment().phase().handoverUnderWay();
-    return handover != null && handover.cause().isFailure() && handover.begun().equals(now);
+    return handover != null && handover.cause().isFailure() && handover.begun().equals(now());
   }
 
   OwnerFault.Fate fateOfUnheardOwner() {
@@ -150,7 +150,7 @@ record GroupFacts(
     }
     return Outages.intentionalStopReason(decided, group.name())
         .filter(_ -> serving.statusOf(group).outage() != null)
-        .map(reason -> new Onset(now, new Down(null, reason, true, true, null), false))
+        .map(reason -> new Onset(now(), new Down(null, reason, true, true, null), false))
         .or(this::findRebootBetweenRuns)
         .or(this::findRestartBetweenHeartbeats)
         .orElse(null);
@@ -159,7 +159,9 @@ record GroupFacts(
   private Onset findOnset(String reason) {
     // The group may have been served until this decision completed the handover that stops it.
     Phase.Handover handover =
-        (assignment().phase() instanceof Phase.Stopped ? stored.group(group.name()) : assignment())
+        (assignment().phase() instanceof Phase.Stopped
+                ? stored().group(group.name())
+                : assignment())
             .phase()
             .handoverUnderWay();
     OwnerFault owner = owner();
@@ -170,13 +172,13 @@ record GroupFacts(
       return new Onset(
           startOfRequest(handover), new Down(request, reason, true, false, null), false);
     }
-    Instant since = now;
+    Instant since = now();
     Cause cause = fault;
     if (fault != null) {
-      var age = new FaultAge(decided, group, liveness, now);
-      since = owner.findStart().orElse(now);
-      since = earlier(since, now.minus(age.of(storedOwner(), fault)));
-      since = earlier(since, owner.findUnconfirmedOutsideFailure().orElse(now));
+      var age = new FaultAge(decided, group, liveness, now());
+      since = owner.findStart().orElse(now());
+      since = earlier(since, now().minus(age.of(storedOwner(), fault)));
+      since = earlier(since, owner.findUnconfirmedOutsideFailure().orElse(now()));
     }
     if (handover != null) {
       since = earlier(since, isFailover ? startOfFault(handover) : handover.begun());
@@ -186,7 +188,7 @@ record GroupFacts(
       }
     }
     // Once the group has left its unheard owner, that node's return changes nothing.
-    boolean keepsOwner = assignment().epoch() == stored.group(group.name()).epoch();
+    boolean keepsOwner = assignment().epoch() == stored().group(group.name()).epoch();
     Instant unheardSince = keepsOwner ? owner.findUnheardSince().orElse(null) : null;
     return new Onset(since, new Down(cause, reason, false, false, unheardSince), false);
   }
@@ -235,13 +237,13 @@ record GroupFacts(
     if (handover == null) {
       // A changed service restarts without a handover.
       LatestApply apply = decided.alerting().latestApply();
-      return stored
+      return stored()
               .availabilityOf(group.name())
               .map(Availability::down)
               .filter(Down::planned)
               .isPresent()
           || (apply != null
-              && now.isBefore(apply.at().plus(group.stopTime()).plus(Schedule.TWO_RUNS)));
+              && now().isBefore(apply.at().plus(group.stopTime()).plus(Schedule.TWO_RUNS)));
     }
     if (handover.cause() instanceof Cause.OrderedAfter(String first)) {
       Phase.Handover cause = decided.group(first).phase().handoverUnderWay();
@@ -268,25 +270,27 @@ record GroupFacts(
   private Instant startOfFault(Phase.Handover handover) {
     Instant start = handover.faultSince();
     boolean spansAnEntry =
-        stored
+        stored()
             .availabilityOf(group.name())
             .filter(it -> start.isBefore(it.lastEntryEnd()))
             .isPresent();
     return spansAnEntry && beginsFailover() && !(handover.cause() instanceof Cause.Drift)
-        ? now.minus(new FaultAge(decided, group, liveness, now).of(storedOwner(), handover.cause()))
+        ? now()
+            .minus(
+                new FaultAge(decided, group, liveness, now()).of(storedOwner(), handover.cause()))
         : start;
   }
 
   private boolean hasJustPoweredOffAHolder() {
-    return stored.group(group.name()).otherHolders().stream()
+    return stored().group(group.name()).otherHolders().stream()
         .anyMatch(node -> decided.findPowerOff(node).isPresent());
   }
 
   /** Returns when a planned move can first have cost clients a request. */
   private Instant startOfRequest(Phase.@Nullable Handover handover) {
-    Instant unreported = now.minus(decided.spec().beat().timeToReport(Duration.ZERO));
+    Instant unreported = now().minus(decided.spec().beat().timeToReport(Duration.ZERO));
     if (handover == null) {
-      return now;
+      return now();
     }
     // The group goes on serving while its addresses move ahead, or while its dependents stop.
     boolean mayHaveWaited =
@@ -304,10 +308,10 @@ record GroupFacts(
     OwnerFault owner = owner();
     return owner
         .findNewReboot()
-        .filter(_ -> !wasDown() && stored.group(group.name()).fallback() == null)
+        .filter(_ -> !wasDown() && stored().group(group.name()).fallback() == null)
         .map(cause ->
             new Onset(
-                owner.findStart().orElse(now),
+                owner.findStart().orElse(now()),
                 new Down(cause, storedOwner() + " has rebooted", false, false, null),
                 !beginsFailover()));
   }
@@ -319,7 +323,7 @@ record GroupFacts(
   private Optional<Onset> findRestartBetweenHeartbeats() {
     List<ClusterEvent> events =
         decided.outbox().stream()
-            .filter(entry -> entry.number() >= stored.alerting().nextEntry())
+            .filter(entry -> entry.number() >= stored().alerting().nextEntry())
             .map(JournalEntry::details)
             .toList();
     for (ClusterEvent event : events) {
@@ -331,7 +335,7 @@ record GroupFacts(
             new Cause.ServiceFailed(
                 failed.resource(), failed.node(), failed.failCount(), failed.threshold());
         Instant since =
-            now.minus(new FaultAge(decided, group, liveness, now).of(failed.node(), cause));
+            now().minus(new FaultAge(decided, group, liveness, now()).of(failed.node(), cause));
         String reason = failed.resource() + " was restarted on " + failed.node();
         return Optional.of(new Onset(since, new Down(cause, reason, false, false, null), true));
       }
@@ -344,7 +348,15 @@ record GroupFacts(
   }
 
   private boolean wasDown() {
-    return stored.availabilityOf(group.name()).map(Availability::down).isPresent();
+    return stored().availabilityOf(group.name()).map(Availability::down).isPresent();
+  }
+
+  Instant now() {
+    return evidence.now();
+  }
+
+  private ClusterRecord stored() {
+    return evidence.record();
   }
 
   private Assignment assignment() {
@@ -352,11 +364,11 @@ record GroupFacts(
   }
 
   private @Nullable String storedOwner() {
-    return stored.group(group.name()).owner();
+    return stored().group(group.name()).owner();
   }
 
   private OwnerFault owner() {
-    return new OwnerFault(stored, decided, group, liveness, now);
+    return new OwnerFault(evidence, decided, group, liveness);
   }
 
   private static Instant earlier(Instant first, Instant second) {

@@ -1,6 +1,7 @@
 package dev.handoff.controller.availability;
 
 import dev.handoff.controller.liveness.ClusterLiveness;
+import dev.handoff.controller.liveness.Evidence;
 import dev.handoff.controller.liveness.Liveness;
 import dev.handoff.controller.liveness.LivenessVerdict;
 import dev.handoff.controller.record.Assignment;
@@ -21,21 +22,18 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiPredicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * What has happened to the node that owned a group before this evaluation. A handover names and
  * dates its own cause, but an outage may have none, or only after a backup has returned.
  *
- * @param stored the record as the evaluation read it
+ * @param evidence the record and the heartbeats as the evaluation read them
  * @param decided the record after the decision
  */
 record OwnerFault(
-    ClusterRecord stored,
-    ClusterRecord decided,
-    GroupSpec group,
-    ClusterLiveness liveness,
-    Instant now) {
+    Evidence evidence, ClusterRecord decided, GroupSpec group, ClusterLiveness liveness) {
 
   private static final Set<LinkReport.State> LOST_LINK =
       Set.of(LinkReport.State.LOST, LinkReport.State.RELEASED);
@@ -81,7 +79,7 @@ record OwnerFault(
       int failCount = node.failures(service).count();
       boolean hasFailed =
           report.state() == ResourceReport.State.FAILED
-              || failCount > stored.node(owner).failures(service).count();
+              || failCount > stored().node(owner).failures(service).count();
       if (hasFailed && failCount > 0 && group.requiresResource(service)) {
         int threshold = group.options(service).meta().migrationThreshold().value();
         return Optional.of(new Cause.ServiceFailed(service, owner, failCount, threshold));
@@ -103,17 +101,17 @@ record OwnerFault(
     }
     // The new boot has overwritten the last heartbeat. A peer would have reported a long silence
     // before that. Without one, the owner was last known to work when a heartbeat was recorded.
-    LastBeat recorded = stored.node(beat.node()).lastBeat();
+    LastBeat recorded = stored().node(beat.node()).lastBeat();
     return Optional.of(
-        hasWatchingPeer() || recorded == null || recorded.boot().equals(beat.boot())
-            ? now.minus(beat.uptime())
+        recorded == null || recorded.boot().equals(beat.boot()) || isWatchedSince(timeOf(recorded))
+            ? now().minus(beat.uptime())
             : timeOf(recorded));
   }
 
   /** Returns since when the owner had been failing its outside check, before another fault came. */
   Optional<Instant> findUnconfirmedOutsideFailure() {
     return Optional.ofNullable(assignment().owner())
-        .flatMap(owner -> stored.node(owner).readiness(group.name()).failingSince());
+        .flatMap(owner -> stored().node(owner).readiness(group.name()).failingSince());
   }
 
   /** Returns the time of a silent owner's last heartbeat, if no peer has been watching it. */
@@ -123,7 +121,7 @@ record OwnerFault(
       return Optional.empty();
     }
     return Optional.of(timeOfLast(beat))
-        .filter(last -> !hasWatchingPeer() || !isReportedLost(beat.node(), last));
+        .filter(last -> findPeersWatchingSince(last).noneMatch(peer -> reportsLoss(peer, beat)));
   }
 
   /**
@@ -132,13 +130,14 @@ record OwnerFault(
    */
   Optional<Instant> findStartOfOngoingSilence() {
     return Optional.ofNullable(lastBeat())
-        .filter(beat -> Liveness.hasOldTimestamp(stored, beat, now) && !hasWatchingPeer())
-        .map(this::timeOfLast);
+        .filter(beat -> Liveness.hasOldTimestamp(stored(), beat, now()))
+        .map(this::timeOfLast)
+        .filter(last -> !isWatchedSince(last));
   }
 
   private Instant timeOfLast(Beat beat) {
-    LastBeat recorded = stored.node(beat.node()).lastBeat();
-    return recorded == null ? now : limitClockError(beat.sent(), recorded);
+    LastBeat recorded = stored().node(beat.node()).lastBeat();
+    return recorded == null ? now() : limitClockError(beat.sent(), recorded);
   }
 
   /** Returns the owner's reboot, if this evaluation is the first to see the new boot. */
@@ -147,7 +146,7 @@ record OwnerFault(
         .heartbeatOf(assignment().owner())
         .filter(this::hasRebooted)
         .filter(beat -> {
-          LastBeat recorded = stored.node(beat.node()).lastBeat();
+          LastBeat recorded = stored().node(beat.node()).lastBeat();
           return recorded != null && assignment().ordersStart(beat.node(), recorded.boot());
         })
         .map(beat -> new Cause.NodeRebooted(beat.node()));
@@ -159,7 +158,7 @@ record OwnerFault(
    */
   Optional<Instant> findStartOfFailedHeartbeats() {
     return findLastHeardIf((beat, _) -> {
-      NodeRecord node = stored.node(beat.node());
+      NodeRecord node = stored().node(beat.node());
       // An owner that loses only the store's replies fences itself, and may trigger no evaluation.
       return node.isFirstAfterGap(beat) || (hasFencedItself(beat) && node.selfFenced() == null);
     });
@@ -171,12 +170,12 @@ record OwnerFault(
    * runs while the backup was off.
    */
   Optional<Instant> findStartOfUnnoticedSilence() {
-    return findLastHeardIf((beat, recorded) -> !hasWatchingPeer() && wasSilent(beat, recorded));
+    return findLastHeardIf(this::wasSilent).filter(last -> !isWatchedSince(last));
   }
 
   private Optional<Instant> findLastHeardIf(BiPredicate<Beat, LastBeat> condition) {
     Beat beat = liveness.heartbeatOf(assignment().owner()).orElse(null);
-    LastBeat recorded = beat == null ? null : stored.node(beat.node()).lastBeat();
+    LastBeat recorded = beat == null ? null : stored().node(beat.node()).lastBeat();
     return beat == null || recorded == null || isSilent() || hasRebooted(beat)
         ? Optional.empty()
         : Optional.of(recorded).filter(last -> condition.test(beat, last)).map(OwnerFault::timeOf);
@@ -186,12 +185,12 @@ record OwnerFault(
   private boolean wasSilent(Beat beat, LastBeat recorded) {
     BeatSpec timing = decided.beatTimingOf(beat.node());
     Long firstFailed = beat.beacon().firstFailedBeat();
-    if (firstFailed != null && stored.node(beat.node()).isFirstAfterGap(beat)) {
+    if (firstFailed != null && stored().node(beat.node()).isFirstAfterGap(beat)) {
       return beat.sequence() - firstFailed >= timing.timeout().dividedBy(timing.interval());
     }
     // A node sends fewer heartbeats only while the link to all its peers is up.
     boolean hadPeer =
-        stored.nodes().values().stream()
+        stored().nodes().values().stream()
                 .filter(node -> node.presence() == NodeRecord.Presence.ONLINE)
                 .count()
             > 1;
@@ -240,35 +239,40 @@ record OwnerFault(
     };
   }
 
-  /** Returns whether another node has been reporting all along, and so would miss the owner. */
-  private boolean hasWatchingPeer() {
-    return stored.hold() == null
-        && liveness
-            .heartbeats()
-            .filter(beat -> !beat.node().equals(assignment().owner()))
-            .anyMatch(beat -> {
-              NodeRecord peer = stored.node(beat.node());
-              LastBeat recorded = peer.lastBeat();
-              return liveness.isAlive(beat.node())
-                  && peer.presence() == NodeRecord.Presence.ONLINE
-                  && recorded != null
-                  && recorded.boot().equals(beat.boot())
-                  && !decided.node(beat.node()).isInDoubt(beat)
-                  && !peer.isFirstAfterGap(beat);
-            });
+  /**
+   * Returns whether another node has been reporting from a time until now, and so would miss the
+   * owner.
+   */
+  private boolean isWatchedSince(Instant since) {
+    return findPeersWatchingSince(since)
+        .anyMatch(peer -> !Liveness.isNextHeartbeatOverdue(evidence, peer));
   }
 
   /**
-   * Returns whether a live node reports the owner, and has measured its whole silence. In a larger
-   * cluster only some nodes watch the owner, and one that booted later counts from its own start.
+   * Returns the last heartbeats of the other nodes that have watched without a break since a time.
+   * A beacon that started later measures a silence only from its own start.
    */
-  private boolean isReportedLost(String owner, Instant lastHeartbeat) {
+  private Stream<Beat> findPeersWatchingSince(Instant since) {
     return liveness
         .heartbeats()
-        .filter(peer -> peer.uptime().compareTo(Duration.between(lastHeartbeat, now)) >= 0)
-        .anyMatch(peer ->
-            peer.missed().stream().anyMatch(missed -> missed.node().equals(owner))
-                || (peer.link() != null && LOST_LINK.contains(peer.link().state(owner))));
+        .filter(beat -> stored().hold() == null && !beat.node().equals(assignment().owner()))
+        .filter(beat -> beat.beaconUptime().compareTo(Duration.between(since, now())) >= 0)
+        .filter(beat -> {
+          NodeRecord peer = stored().node(beat.node());
+          LastBeat recorded = peer.lastBeat();
+          return liveness.isAlive(beat.node())
+              && peer.presence() == NodeRecord.Presence.ONLINE
+              && recorded != null
+              && recorded.boot().equals(beat.boot())
+              && !decided.node(beat.node()).isInDoubt(beat)
+              && !peer.isFirstAfterGap(beat);
+        });
+  }
+
+  /** Returns whether a peer reports the owner. In a larger cluster, only some nodes watch it. */
+  private static boolean reportsLoss(Beat peer, Beat owner) {
+    return peer.missed().stream().anyMatch(missed -> missed.node().equals(owner.node()))
+        || (peer.link() != null && LOST_LINK.contains(peer.link().state(owner.node())));
   }
 
   private boolean hasRebooted(Beat beat) {
@@ -285,6 +289,14 @@ record OwnerFault(
   }
 
   private Assignment assignment() {
-    return stored.group(group.name());
+    return stored().group(group.name());
+  }
+
+  private ClusterRecord stored() {
+    return evidence.record();
+  }
+
+  private Instant now() {
+    return evidence.now();
   }
 }
