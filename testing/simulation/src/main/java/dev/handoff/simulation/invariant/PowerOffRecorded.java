@@ -22,6 +22,9 @@ final class PowerOffRecorded implements Invariant {
   /** For each node, the last boot that had sent a heartbeat at its latest entry. */
   private final Map<String, String> bootOfLastEntry = new HashMap<>();
 
+  /** For each node, its latest boot at its latest entry, whether or not it had sent a heartbeat. */
+  private final Map<String, String> realBootOfLastEntry = new HashMap<>();
+
   /** The nodes that have had a call since their latest entry, or since the beginning. */
   private final Set<String> called = new HashSet<>();
 
@@ -37,6 +40,9 @@ final class PowerOffRecorded implements Invariant {
         String boot = truth.node(node).storedBeatBoot();
         if (!boot.equals(bootOfLastEntry.get(node))) {
           unrecorded.add(node);
+          called.add(node);
+        } else if (!truth.node(node).currentBoot().equals(realBootOfLastEntry.get(node))) {
+          // The call ends a boot that nobody has heard of. An entry is true, but not promised.
           called.add(node);
         }
         bootOfLastCall.put(node, boot);
@@ -71,6 +77,7 @@ final class PowerOffRecorded implements Invariant {
       called.add(node);
     }
     bootOfLastEntry.put(node, truth.node(node).storedBeatBoot());
+    realBootOfLastEntry.put(node, truth.node(node).currentBoot());
   }
 
   /** A record that replaces another knows nothing of its calls, so it may repeat an entry. */
