@@ -340,6 +340,7 @@ public sealed interface ClusterEvent {
       MAINTENANCE,
       UNMANAGED,
       NEVER_PASSED,
+      ADDRESS_UNREADABLE,
       NO_HEARTBEATS,
       NO_EVALUATIONS;
 
@@ -348,6 +349,7 @@ public sealed interface ClusterEvent {
           case MAINTENANCE -> "maintenance mode";
           case UNMANAGED -> "the spec has managed: false";
           case NEVER_PASSED -> "a new service or monitor had never passed";
+          case ADDRESS_UNREADABLE -> "the cloud did not show where an address points";
           case NO_HEARTBEATS -> "no heartbeats reached the controller";
           case NO_EVALUATIONS -> "the controller did not run";
         };

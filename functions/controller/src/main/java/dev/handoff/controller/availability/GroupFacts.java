@@ -13,6 +13,7 @@ import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.controller.record.EvaluationGap;
 import dev.handoff.controller.record.LatestApply;
 import dev.handoff.controller.record.Phase;
+import dev.handoff.controller.record.RequiredResources;
 import dev.handoff.controller.serving.ServiceStatus;
 import dev.handoff.controller.serving.Serving;
 import dev.handoff.controller.warning.Outages;
@@ -29,6 +30,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -51,6 +53,7 @@ record GroupFacts(
   boolean isKnownToBeServed() {
     return findWhyUnknown(false) == null
         && !decided.group(group.name()).isNew()
+        && !hasUnreadableAddress()
         && findOnset() == null;
   }
 
@@ -83,6 +86,22 @@ record GroupFacts(
         .anyMatch(report ->
             report.neverPassed() != null
                 || (report.proving() && report.state() == ResourceReport.State.STARTING));
+  }
+
+  /**
+   * Returns whether the cloud does not show where a required address points. The address may have
+   * been deleted, or left behind by a failover.
+   */
+  boolean hasUnreadableAddress() {
+    return ActiveWarning.findAll(decided, WarningKind.ADDRESS_UNREADABLE, group.name())
+        .anyMatch(active ->
+            group.withResources(RequiredResources.of(group)).addresses().stream()
+                .anyMatch(it -> decided.displayNameOf(it).equals(active.warning().resource())));
+  }
+
+  /** Returns when an earlier evaluation last looked up all addresses, or now if none has. */
+  Instant lastAddressLookup() {
+    return Objects.requireNonNullElse(stored().observations().addressesCheckedAt(), now());
   }
 
   /**

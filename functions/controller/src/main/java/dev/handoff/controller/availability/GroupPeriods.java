@@ -112,8 +112,11 @@ final class GroupPeriods {
     return period.unknown() == Why.MAINTENANCE || period.unknown() == Why.UNMANAGED;
   }
 
+  /** Begins served time, or unknown time if nothing shows that clients reach the owner. */
   private void beginService() {
-    if (!period.isServed()) {
+    if (facts.hasUnreadableAddress()) {
+      beginUnknownTime(period.isServed() ? facts.lastAddressLookup() : now, Why.ADDRESS_UNREADABLE);
+    } else if (!period.isServed()) {
       period = period.withService(end(now));
     }
   }

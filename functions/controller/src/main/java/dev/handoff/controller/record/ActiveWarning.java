@@ -51,7 +51,8 @@ public record ActiveWarning(
     return findAll(record, kind, group).filter(active -> active.raised() != null).findFirst();
   }
 
-  private static Stream<ActiveWarning> findAll(
+  /** Returns all of a group's active warnings of this kind, such as one for each resource. */
+  public static Stream<ActiveWarning> findAll(
       ClusterRecord record, WarningKind kind, String group) {
     return record.warnings().stream()
         .filter(
