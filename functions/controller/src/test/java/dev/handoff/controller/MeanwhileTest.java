@@ -32,6 +32,8 @@ import java.util.function.BooleanSupplier;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Concurrent changes while an evaluation waits for the cloud. */
 class MeanwhileTest {
@@ -201,6 +203,47 @@ class MeanwhileTest {
     assertEquals(
         List.of("Handoff decided to power node-a off"),
         fencing.events(NodePoweredOff.class).stream().map(NodePoweredOff::describeAction).toList());
+  }
+
+  @ParameterizedTest
+  @CsvSource({"true, 1", "false, 0"})
+  void aRefusalLeavesAnEntryOnlyIfAnEarlierCallMayHaveBeenAccepted(boolean hasCalled, int entries) {
+    TestCluster fencing = fencedPairWhoseOwnerIsLost();
+    if (hasCalled) {
+      fencing.fence.slow("node-a", 1);
+      Killing caller = Killing.atFirst(fencing.ports, "Fence.powerOff", Killing.Moment.AFTER);
+      assertThrows(
+          Killing.Killed.class,
+          () -> new Evaluation(caller.ports()).run(fencing.spec.cluster(), Trigger.BEAT));
+    }
+    fencing.fence.refuse("node-a", "scripted: not permitted");
+    fencing.evaluate();
+    fencing.schedule();
+
+    fencing.node("node-a").reboot();
+    fencing.advance(5);
+
+    assertEquals("node-b", fencing.owner());
+    assertEquals(entries, fencing.events(NodePoweredOff.class).size());
+  }
+
+  @Test
+  void aLateAnswerAddsNoSecondEntryToAPowerOffThatWasUnconfirmedForLong() {
+    TestCluster fencing = fencedPairWhoseOwnerIsLost();
+    fencing.fence.slow("node-a", Integer.MAX_VALUE);
+    for (int minute = 0; minute < 6; minute++) {
+      fencing.schedule();
+    }
+
+    Fence late =
+        (_, _) -> {
+          fencing.node("node-a").reboot();
+          fencing.advance(5);
+          return new Fence.Fenced.NotYet("scripted: no answer");
+        };
+    new Evaluation(with(fencing, late, fencing.time)).run(fencing.spec.cluster(), Trigger.BEAT);
+
+    assertEquals(1, fencing.events(NodePoweredOff.class).size(), fencing.events()::toString);
   }
 
   @Test

@@ -69,7 +69,7 @@ public final class PowerOffs {
       PowerOff call = each.getValue();
       if (!call.journaled() && !(call.event().unconfirmed() && isAwaited(each.getKey(), call))) {
         next = next.withEvent(snapshot.now(), call.event());
-        each.setValue(call.withEntry(record.node(each.getKey())));
+        each.setValue(call.withEntry(record.node(each.getKey()), snapshot.now()));
       }
     }
     calls.entrySet().removeIf(each -> isOutdated(each.getKey(), each.getValue()));
@@ -78,6 +78,11 @@ public final class PowerOffs {
 
   private void applyResult(String node, Fenced result, Map<String, PowerOff> calls) {
     ClusterRecord stored = snapshot.record();
+    PowerOff voided = snapshot.voidPowerOffs().get(node);
+    if (voided != null && !voided.journaled()) {
+      calls.remove(node, voided);
+      return;
+    }
     PowerOff known = calls.get(node);
     // An evaluation keeps "off" until it commits, so that answer may be older than the node's boot.
     boolean isNewCall =
@@ -88,8 +93,7 @@ public final class PowerOffs {
     switch (result) {
       case Fenced.Off _ -> call.ifPresent(it -> calls.put(node, it.withConfirmation()));
       case Fenced.NotYet _ -> call.ifPresent(it -> calls.put(node, it));
-      case Fenced.Refused _, Fenced.Withdrawn _ ->
-          calls.computeIfPresent(node, (_, it) -> it.journaled() ? it : null);
+      case Fenced.Refused _ -> {}
     }
   }
 

@@ -5,6 +5,7 @@ import dev.handoff.controller.port.Addresses.Moved;
 import dev.handoff.controller.port.Addresses.Place;
 import dev.handoff.controller.port.Fence.Fenced;
 import dev.handoff.controller.record.ClusterRecord;
+import dev.handoff.controller.record.PowerOff;
 import dev.handoff.events.spec.ClusterSpec;
 import java.time.Duration;
 import java.time.Instant;
@@ -26,6 +27,8 @@ import org.jspecify.annotations.Nullable;
  * @param ownMoves the groups whose addresses this evaluation is moving, each with the time until
  *     which the calls of earlier attempts may still take effect
  * @param fenceResults the results of power-off calls, by node
+ * @param voidPowerOffs the power-offs that this evaluation has noted, and whose first call was
+ *     refused or no longer due, by node
  * @param releaseResults the results of this evaluation's calls to release addresses, by address
  *     name
  * @param lateBound the longest time after which an unanswered call may still take effect
@@ -39,6 +42,7 @@ public record Snapshot(
     Map<Target, List<Moved>> dryRuns,
     Map<String, Instant> ownMoves,
     Map<String, Fenced> fenceResults,
+    Map<String, PowerOff> voidPowerOffs,
     Map<String, Moved> releaseResults,
     Duration lateBound,
     @Nullable Set<String> poolInstances) {

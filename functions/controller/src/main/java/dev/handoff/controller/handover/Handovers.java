@@ -261,16 +261,14 @@ public final class Handovers {
       // If the cloud's refusal to power off the node has already been reported, change nothing.
       // Each retry can fail with a different message, such as a new request id, and recording that
       // message would send another alert.
-      case Fenced.Refused _, Fenced.NotYet _, Fenced.Withdrawn _ when isRefusalReported ->
+      case Fenced.Refused _, Fenced.NotYet _ when isRefusalReported ->
           new Step.NoChange(assignment);
       // Put the group on hold and alert the operator if the power-off stays unconfirmed, for
       // example because the node's zone is down. Failing over would be unsafe, because the node may
       // still be running behind a broken network.
-      case Fenced.NotYet _, Fenced.Withdrawn _
-          when isFenceOverdue(context, assignment, node, handover) ->
+      case Fenced.NotYet _ when isFenceOverdue(context, assignment, node, handover) ->
           context.putOnHold(assignment, new Hold.FenceUnconfirmed(node));
-      case Fenced.NotYet _, Fenced.Withdrawn _, Fenced.Off _ ->
-          new Step.RequeueAfter(assignment, FENCE_POLL_INTERVAL);
+      case Fenced.NotYet _, Fenced.Off _ -> new Step.RequeueAfter(assignment, FENCE_POLL_INTERVAL);
       case Fenced.Refused refused ->
           context.putOnHold(assignment, new Hold.FenceRefused(node, refused.detail()));
     };
@@ -540,10 +538,9 @@ public final class Handovers {
         .map(node ->
             switch (context.fenceResults().get(node)) {
               case null -> new Step.PowerOff(assignment, node);
-              case Fenced.NotYet _, Fenced.Withdrawn _ when !paged ->
+              case Fenced.NotYet _ when !paged ->
                   new Step.RequeueAfter(assignment, FENCE_POLL_INTERVAL);
-              case Fenced.NotYet _, Fenced.Withdrawn _, Fenced.Off _, Fenced.Refused _ ->
-                  new Step.NoChange(assignment);
+              case Fenced.NotYet _, Fenced.Off _, Fenced.Refused _ -> new Step.NoChange(assignment);
             });
   }
 }

@@ -27,9 +27,6 @@ public interface Fence {
      */
     record NotYet(String detail) implements Fenced {}
 
-    /** The power-off was called off before its first call. The caller must check again. */
-    record Withdrawn() implements Fenced {}
-
     /** The cloud refused permanently. */
     record Refused(String detail) implements Fenced {}
   }

@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  * journal, and so that the status can say why the node is off. No decision reads it.
  *
  * @param event what the journal says, or will say, about the call
- * @param at when the controller decided on the call
+ * @param at when the controller decided on the call or, once it is journaled, stopped repeating it
  * @param boot the node's boot that the call is meant to end, or null if it is not known
  */
 public record PowerOff(
@@ -43,8 +43,8 @@ public record PowerOff(
    * Returns the call as journaled. An unconfirmed call may yet end the boot that the node is in
    * now, for example if the node was rebooting when it seemed unreachable.
    */
-  public PowerOff withEntry(NodeRecord node) {
+  public PowerOff withEntry(NodeRecord node, Instant now) {
     LastBeat last = node.lastBeat();
-    return new PowerOff(event, at, event.unconfirmed() && last != null ? last.boot() : boot, true);
+    return new PowerOff(event, now, event.unconfirmed() && last != null ? last.boot() : boot, true);
   }
 }

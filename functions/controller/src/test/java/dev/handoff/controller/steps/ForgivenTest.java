@@ -98,6 +98,7 @@ class ForgivenTest {
             Map.of(),
             Map.of(),
             Map.of(),
+            Map.of(),
             Duration.ofMinutes(1),
             null);
     Cause cause = new Cause.ServiceFailed("httpd", "n1", 1, 1);

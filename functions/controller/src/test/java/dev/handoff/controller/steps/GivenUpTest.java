@@ -82,6 +82,7 @@ class GivenUpTest {
             Map.of(),
             Map.of(),
             Map.of(),
+            Map.of(),
             Duration.ofMinutes(1),
             null);
     PlacementDecision held =
