@@ -127,6 +127,25 @@ class UnnoticedLossTest {
     assertOneOutage(cluster, new Cause.NodeTerminated("i-1"), termination);
   }
 
+  @Test
+  void aLoneOwnerWhoseHeartbeatIsOverwrittenIsUnknownSinceTheRecordedOne() {
+    TestCluster cluster = servingForMinutes();
+    cluster.node("node-b").leave();
+    cluster.schedule();
+    Instant recorded = cluster.clock.now();
+    cluster.node("node-a").die();
+
+    cluster.clock.advance(Duration.ofSeconds(40));
+    cluster.channel.poisonBeat(cluster.spec, cluster.spec.node("node-a").orElseThrow(), "{");
+    cluster.node("node-b").reboot();
+    cluster.advance(10);
+
+    assertEquals(
+        List.of(recorded),
+        cluster.events(UnknownTimeEnded.class).stream().map(UnknownTimeEnded::since).toList(),
+        cluster.events()::toString);
+  }
+
   /** Returns a pair whose latest heartbeats are in the record. */
   private static TestCluster servingForMinutes() {
     TestCluster cluster = TestCluster.serving(Specs.twoNodes().resources(Specs.EIP).spec());

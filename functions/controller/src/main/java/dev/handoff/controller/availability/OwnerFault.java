@@ -4,6 +4,7 @@ import dev.handoff.controller.liveness.ClusterLiveness;
 import dev.handoff.controller.liveness.Evidence;
 import dev.handoff.controller.liveness.Liveness;
 import dev.handoff.controller.liveness.LivenessVerdict;
+import dev.handoff.controller.port.NodeChannel.NodeReading;
 import dev.handoff.controller.record.Assignment;
 import dev.handoff.controller.record.ClusterRecord;
 import dev.handoff.controller.record.LastBeat;
@@ -125,14 +126,22 @@ record OwnerFault(
   }
 
   /**
-   * Returns the time of the owner's last heartbeat if the next one is overdue, and no peer could
-   * report that. The owner need not count as silent yet.
+   * Returns the time of the owner's last known heartbeat if the next one is overdue or malformed,
+   * and no peer could report that. The owner need not count as silent yet.
    */
   Optional<Instant> findStartOfOngoingSilence() {
     return Optional.ofNullable(lastBeat())
         .filter(beat -> Liveness.hasOldTimestamp(stored(), beat, now()))
         .map(this::timeOfLast)
+        .or(this::findLastHeardIfOverwritten)
         .filter(last -> !isWatchedSince(last));
+  }
+
+  private Optional<Instant> findLastHeardIfOverwritten() {
+    return Optional.ofNullable(assignment().owner())
+        .filter(owner -> evidence.readings().get(owner) instanceof NodeReading.Malformed)
+        .map(owner -> stored().node(owner).lastBeat())
+        .map(OwnerFault::timeOf);
   }
 
   private Instant timeOfLast(Beat beat) {
