@@ -145,7 +145,7 @@ public record Beat(
    * heartbeat that it has sent.
    */
   public Duration beaconUptime() {
-    return uptime.minusMillis(sequence);
+    return uptime.minusMillis(Math.clamp(sequence, 0, uptime.toMillis()));
   }
 
   private static Map<String, String> sanitiseAttributes(Map<String, String> attributes) {

@@ -7,6 +7,8 @@ import dev.handoff.events.Cause;
 import dev.handoff.events.ClusterEvent.OutageEnded;
 import dev.handoff.events.ClusterEvent.UnknownTimeEnded;
 import dev.handoff.events.ClusterEvent.UnknownTimeEnded.Why;
+import dev.handoff.events.ResourceReport;
+import dev.handoff.events.ResourceReport.State;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -144,6 +146,37 @@ class UnnoticedLossTest {
         List.of(recorded),
         cluster.events(UnknownTimeEnded.class).stream().map(UnknownTimeEnded::since).toList(),
         cluster.events()::toString);
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"RUNNING", "FAILED"})
+  void theTimeBeforeARestartOfALoneOwnersBeaconIsUnknown(State service) {
+    TestCluster cluster = TestCluster.serving(Specs.twoNodes().spec());
+    cluster.node("node-b").leave();
+    cluster.schedule();
+    Instant recorded = cluster.clock.now();
+
+    cluster.clock.advance(Duration.ofSeconds(40));
+    cluster.node("node-a").restartBeacon();
+    cluster.node("node-a").reports(ResourceReport.basic("httpd", service, 0, null));
+    cluster.advance(1);
+
+    assertEquals(
+        List.of(new UnknownTimeEnded("web", recorded, cluster.clock.now(), Why.NO_HEARTBEATS)),
+        cluster.events(UnknownTimeEnded.class));
+  }
+
+  @Test
+  void anUpgradeThatRestartsBothBeaconsLeavesNoUnknownTime() {
+    TestCluster cluster = servingForMinutes();
+    cluster.advance(30);
+
+    cluster.node("node-b").restartBeacon();
+    cluster.advance(2);
+    cluster.node("node-a").restartBeacon();
+    cluster.schedule();
+
+    assertEquals(List.of(), cluster.events(UnknownTimeEnded.class));
   }
 
   /** Returns a pair whose latest heartbeats are in the record. */

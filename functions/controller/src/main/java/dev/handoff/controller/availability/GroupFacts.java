@@ -123,10 +123,10 @@ record GroupFacts(
     if (wasDown()) {
       return Optional.empty();
     }
-    Optional<Instant> since =
-        onset == null
-            ? owner().findStartOfUnnoticedSilence()
-            : owner().findStartOfFailedHeartbeats();
+    Optional<Instant> since = owner().findStartOfUnnoticedSilence();
+    if (since.isEmpty() && onset != null) {
+      since = owner().findStartOfFailedHeartbeats();
+    }
     // If the owner turns out to be silent, only the outage of a fault is dated back.
     if (since.isEmpty()
         && (onset == null ? findWhyUnknown(false) != null : onset.down().planned())) {

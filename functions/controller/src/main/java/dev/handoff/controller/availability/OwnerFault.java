@@ -179,7 +179,20 @@ record OwnerFault(
    * runs while the backup was off.
    */
   Optional<Instant> findStartOfUnnoticedSilence() {
-    return findLastHeardIf(this::wasSilent).filter(last -> !isWatchedSince(last));
+    // A new beacon cannot tell when the old one stopped. Trust any peer that reports now, because
+    // an upgrade restarts all beacons within moments.
+    return findLastHeardIf(this::wasSilent)
+        .filter(last -> !isWatchedSince(last))
+        .or(() -> findLastHeardIf(this::mayHaveHadNoBeacon).filter(_ -> !isWatchedSince(now())));
+  }
+
+  /** Returns whether the owner's beacon started at least a timeout after the recorded heartbeat. */
+  private boolean mayHaveHadNoBeacon(Beat beat, LastBeat recorded) {
+    Instant sent = recorded.sent();
+    return sent != null
+        && Duration.between(sent, beat.sent().minus(beat.beaconUptime()))
+                .compareTo(decided.beatTimingOf(beat.node()).timeout())
+            >= 0;
   }
 
   private Optional<Instant> findLastHeardIf(BiPredicate<Beat, LastBeat> condition) {
